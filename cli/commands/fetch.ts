@@ -52,7 +52,7 @@ export const fetchPlans = defineCommand(
       org: { value: 'ORG', text: 'Organization of the plans. Default: from the token.' },
       'dry-run': { text: 'Download, but only print what would change.' },
       overwrite: { text: 'Also undo edits that people have made to the plans.' },
-      'remove-missing': { text: 'Confirm that an insurer that the files no longer have has left.' },
+      'remove-missing': { text: 'Accept files that make a market worse, such as those without an insurer.' },
       'confirm-values': {
         text: 'Also store values that were flagged as implausible, and trust short drug lists.',
       },
@@ -106,6 +106,7 @@ export const fetchPlans = defineCommand(
       return await publishFetched(site, fetched, {
         signal,
         year,
+        folder,
         org: org ?? defaultAccount.org,
         remembered,
         drugs: values.drugs,

@@ -29,6 +29,7 @@ export const update = defineCommand(
       site: { value: 'FILE', text: "The page's name, logo, color and contact, which later runs keep." },
       'confirm-values': { text: 'For this run, also publish values that were flagged as implausible.' },
       'list-outliers': readingOptions['list-outliers'],
+      verbose: { text: 'Also print the downloads and checks of markets that do not change.' },
       ...downloadOptions,
       ...addressOptions,
     },
@@ -58,6 +59,7 @@ export const update = defineCommand(
       values,
       confirmValues: values['confirm-values'],
       ratingAreas,
+      verbose: values.verbose,
       publishing,
       signal,
     });

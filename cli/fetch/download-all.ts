@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { sayDetail } from '../../src/commands/details.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
@@ -36,9 +37,16 @@ export class DownloadFailure extends ExplainedError {
   }
 }
 
+/** An optional file that could not be downloaded. */
+export interface Missed extends Failed {
+  /** The path of the earlier copy or release that is used instead, if there is one. */
+  readonly standIn: string | undefined;
+}
+
 export interface Downloads {
   /** The files to import. */
   readonly paths: readonly string[];
+  readonly missed: readonly Missed[];
   /** How to get the file with the rating areas, if it failed. Only the rates tell whether a state needs it. */
   readonly ratingAreasRemedy: string | undefined;
 }
@@ -55,6 +63,7 @@ export async function downloadAll(
 ): Promise<Downloads> {
   const paths: string[] = [];
   const failures: Failed[] = [];
+  const missed: Missed[] = [];
   const downloadEach = async () => {
     for (const source of sources) {
       const path = join(folder, source.name);
@@ -65,13 +74,14 @@ export async function downloadAll(
         signal.throwIfAborted();
         const failed = { source, reason: toReason(error), isAbsent: error instanceof Absence };
         const standIn = source.without === undefined ? undefined : await replace(failed, folder, signal);
+        if (source.without !== undefined) missed.push({ ...failed, standIn });
         if (standIn !== undefined) paths.push(standIn);
         else if (source.without === undefined || source.hasRatingAreas) failures.push(failed);
       }
     }
   };
   await withLock(join(folder, '.lock'), downloadEach, signal);
-  if (failures.length === 0) return { paths, ratingAreasRemedy: undefined };
+  if (failures.length === 0) return { paths, missed, ratingAreasRemedy: undefined };
   const byHand = { command, options: [...paths, ...options] };
   if (failures.some(({ source }) => source.without === undefined))
     throw new DownloadFailure(
@@ -79,7 +89,7 @@ export async function downloadAll(
       failures,
     );
   const outcome = 'No plans from the federal files were imported.';
-  return { paths, ratingAreasRemedy: describeFailures(failures, outcome, byHand) };
+  return { paths, missed, ratingAreasRemedy: describeFailures(failures, outcome, byHand) };
 }
 
 async function downloadWithProgress({ name, url }: Source, path: string, signal: AbortSignal): Promise<void> {
@@ -109,23 +119,26 @@ function formatSize(bytes: number): string {
 /** Says what the failure of an optional file means. Returns the path of an earlier copy or release that can stand in. */
 async function replace(failed: Failed, folder: string, signal: AbortSignal): Promise<string | undefined> {
   const { source } = failed;
-  console.error(`Warning: ${describe(failed)}`);
+  sayDetail(`Warning: ${describe(failed)}`);
   for (const each of [source, ...(source.earlier ?? [])]) {
     const path = join(folder, each.name);
     if (each !== source) await downloadWithProgress(each, path, signal).catch(() => signal.throwIfAborted());
     if ((await readKept({ url: each.url, path })) === undefined) continue;
-    console.error(
+    sayDetail(
       `  Using ${each === source ? 'the copy from an earlier run' : `the earlier release ${each.name}`}.`,
     );
     return path;
   }
-  console.error(`  Without this file, ${source.without}.`);
+  sayDetail(`  Without this file, ${source.without}.`);
   return undefined;
 }
 
-function describe({ source: { name, url, option }, reason }: Failed): string {
-  const cause = toPrintable(reason).replace(/\.$/, '');
-  return `Could not download ${name}: ${cause}.\n  ${hidePasswords(url)} (to use a different URL: --${option} URL)`;
+export const describeFailure = ({ source, reason }: Failed): string =>
+  `Could not download ${source.name}: ${toPrintable(reason).replace(/\.$/, '')}.`;
+
+function describe(failed: Failed): string {
+  const { url, option } = failed.source;
+  return `${describeFailure(failed)}\n  ${hidePasswords(url)} (to use a different URL: --${option} URL)`;
 }
 
 function describeFailures(failures: readonly Failed[], outcome: string, byHand: ByHand): string {

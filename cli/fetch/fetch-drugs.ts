@@ -1,5 +1,7 @@
 /** `fetch --drugs`: RxTerms, and the drug lists of the insurers whose plans were fetched. */
+
 import { join } from 'node:path';
+import { sayDetail } from '../../src/commands/details.ts';
 import { withLock } from '../../src/terminal/lock.ts';
 import { sortFiles } from '../drugs/drug-files.ts';
 import { type DrugOptions, type DrugTarget, importDrugs } from '../drugs/import-drugs.ts';
@@ -25,7 +27,7 @@ export async function fetchDrugs(
   const indexesPath = join(folder, indexes.name);
   const indexUrls = paths.includes(indexesPath) ? await readIndexUrls(indexesPath) : undefined;
   const { drugs, others } = await sortFiles(paths.filter((path) => path !== indexesPath));
-  for (const path of others) console.error(`Warning: ${path} is not a release of RxTerms. Check its URL.`);
+  for (const path of others) sayDetail(`Warning: ${path} is not a release of RxTerms. Check its URL.`);
   const following = { folder: join(folder, 'drugs'), allowedOrigin, maxKeptBytes, signal };
   const code = await withLock(
     join(folder, '.lock'),

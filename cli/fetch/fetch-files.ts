@@ -36,12 +36,18 @@ export async function fetchFiles(sets: readonly FileSet[], options: FetchOptions
     // Public tables disagree with the landscape file in places.
     const tables = isFederal || ratingAreas === undefined ? [] : [ratingAreas];
     const rest = [...tables, ...byHand.options, ...(states ? ['--state', [...states].join()] : [])];
-    const { paths, ratingAreasRemedy } = await downloadAll(set, folder, { ...byHand, options: rest }, signal);
+    const { paths, missed, ratingAreasRemedy } = await downloadAll(
+      set,
+      folder,
+      { ...byHand, options: rest },
+      signal,
+    );
     const plans = await unlessAborted(signal, listPlans(join(folder, sources[0].name), year, set));
     const command = toCommandLine([...byHand.command, ...paths, ...rest]);
     fetched.push({
       paths: [...paths, ...tables],
       ratingAreas: tables[0],
+      missed,
       ratingAreasRemedy,
       command,
       states,

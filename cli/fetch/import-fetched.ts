@@ -1,4 +1,5 @@
 /** Imports downloaded files, and tells whether they have given Planbase plans to quote. */
+import { sayDetail } from '../../src/commands/details.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toObjectId } from '../../src/plan/id.ts';
 import type { Plan } from '../../src/plan/types.ts';
@@ -17,7 +18,7 @@ export async function readFetched(
   read: () => Promise<number>,
 ): Promise<number> {
   const total = [...plans.values()].flat().length.toLocaleString('en-US');
-  console.error(
+  sayDetail(
     `Reading the ${year} plans for ${[...plans.keys()].sort().join(', ')} (${total} including variants) …`,
   );
   try {

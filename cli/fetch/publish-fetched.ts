@@ -11,10 +11,13 @@ import type { Site } from '../publish/site.ts';
 import { copyAreas } from './copy-areas.ts';
 import type { Fetched } from './fetch-files.ts';
 import { readFetched } from './import-fetched.ts';
+import { writePublishedTables } from './published-tables.ts';
 import { addRequest, describeDerived, type Remembered, recordRequest, type StateRequest } from './request.ts';
 
 export interface FetchedOptions extends Reading {
   readonly year: number;
+  /** Has the downloads. */
+  readonly folder: string;
   readonly org: string;
   readonly remembered: Remembered;
   readonly drugs: boolean;
@@ -44,7 +47,9 @@ export async function publishFetched(
   let code = 0;
   for (const files of fetched) {
     const reading = { signal, confirmValues, listOutliers, states: files.states, markets: [] };
-    code = Math.max(code, await readFetched(files, year, () => addFiles(edition, files.paths, reading)));
+    const wanted = { missed: files.missed, year, states: [...files.plans.keys()], folder };
+    const paths = [...files.paths, ...(await writePublishedTables(site.previous, wanted))];
+    code = Math.max(code, await readFetched(files, year, () => addFiles(edition, paths, reading)));
     for (const state of files.plans.keys()) {
       const ratingAreas = files.ratingAreas === undefined ? [] : await copyAreas(files.ratingAreas, state);
       states[state] = { latestYear: year, drugs, ratingAreas };

@@ -2,6 +2,7 @@
  * Checks the plans that pass through `import` or `publish`, each once with all its variants. Files usually have the
  * variants one after another. If they don't, those that wait for the others are kept compressed, up to a limit.
  */
+import { sayDetail } from '../../src/commands/details.ts';
 import { count } from '../../src/lib/count.ts';
 import { checkPlan } from '../../src/plan/checks/check-plan.ts';
 import { listSiblingIds, listUsualVariants, toPlanKey } from '../../src/plan/checks/variants.ts';
@@ -118,9 +119,9 @@ export class PlanChecks {
       }
       this.#check(variants);
     }
-    for (const line of this.#list.end()) console.error(line);
+    for (const line of this.#list.end()) sayDetail(line);
     if (this.#uncompared > 0)
-      console.error(
+      sayDetail(
         `Checked ${count(this.#uncompared, 'plan')} without some variants. To compare them, put all variants of a plan next to each other in one file.`,
       );
   }

@@ -3,13 +3,12 @@
  * one that goes ahead reaches the disk.
  */
 
-import { isDeepStrictEqual } from 'node:util';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { Folder } from '../../src/published/folder.ts';
 import { folderFormat, type MarketEntry } from '../../src/published/format.ts';
 import { type Comparison, compareMarket, givesWayToNothing } from './compare.ts';
 import type { DataFiles } from './data-files.ts';
-import { byMarket, type Edition, toKey } from './edition.ts';
+import { byMarket, type Edition, isSameEntry, toKey } from './edition.ts';
 import { isNamed, type MarketName, type PublishOptions } from './options.ts';
 import { hasRealPlans } from './published-plans.ts';
 
@@ -77,7 +76,7 @@ export async function chooseMarkets(
     const isGone = isRemoved(name) || (kept === undefined && !own.has(toKey(name)));
     const built = isGone ? undefined : await edition.writeEntry(draft.files, name, kept);
     const entry = withPlans(built);
-    const isSame = isDeepStrictEqual(toPlain(entry), former);
+    const isSame = isSameEntry(entry, former);
     const comparison =
       entry && !isSame ? await compareMarket(toReader(draft.files, edition), former, entry) : undefined;
     const isEmptied =
@@ -115,9 +114,6 @@ export async function chooseMarkets(
   }
   return { markets: markets.sort(byMarket), changes: changes.sort(byMarket) };
 }
-
-/** As it would be read back, without undefined properties. */
-const toPlain = (entry: MarketEntry | undefined): unknown => entry && JSON.parse(JSON.stringify(entry));
 
 /** Reads files that no manifest leads to yet. */
 const toReader = (files: DataFiles, { org }: Edition): Folder => ({

@@ -1,10 +1,17 @@
 /** What one run of `publish` puts into a folder. */
 
+import { isDeepStrictEqual } from 'node:util';
 import { rxTermsCredit } from '../../src/plan/drugs/catalog.ts';
 import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
-import { type Contents, folderFormat, type Manifest, type MarketEntry } from '../../src/published/format.ts';
+import {
+  type Contents,
+  folderFormat,
+  type Manifest,
+  type MarketEntry,
+  type MarketIndex,
+} from '../../src/published/format.ts';
 import { Insurers } from '../drugs/insurers.ts';
-import type { DataFiles } from './data-files.ts';
+import { type DataFiles, unlessDamaged } from './data-files.ts';
 import { DrugFiles } from './drug-files.ts';
 import { writeMarket } from './market-files.ts';
 import type { MarketName } from './options.ts';
@@ -18,6 +25,26 @@ export const toKey = ({ state, planYear }: MarketName): string => `${state} ${pl
 /** By state, and the newest year first. */
 export const byMarket = (a: MarketName, b: MarketName): number =>
   a.state.localeCompare(b.state) || b.planYear - a.planYear;
+
+/** Compares an entry as it would be read back, without undefined properties. */
+export const isSameEntry = (built: MarketEntry | undefined, published: MarketEntry | undefined): boolean =>
+  isDeepStrictEqual(built && JSON.parse(JSON.stringify(built)), published);
+
+/** Without a new landscape check, the published one holds as long as no plan changes. Returns the index to use. */
+async function keepCheck(files: DataFiles, built: MarketEntry, kept: MarketEntry | undefined) {
+  if (kept === undefined || kept.index === built.index) return built.index;
+  const [old, now] = [await unlessDamaged(files.read(kept.index)), await files.read(built.index)];
+  const isChecked = ({ sources = [] }: MarketIndex) =>
+    sources.some(({ source }) => source.landscape !== 'unchecked');
+  const [origin] = now.sources ?? [];
+  if (old?.plans !== now.plans || origin === undefined || isChecked(now) || !isChecked(old))
+    return built.index;
+  const sources = (old.sources ?? []).map((each) => ({
+    ...each,
+    source: { ...origin.source, landscape: each.source.landscape },
+  }));
+  return await files.write<MarketIndex>({ ...now, sources });
+}
 
 export class Edition {
   readonly org: string;
@@ -82,6 +109,7 @@ export class Edition {
       list.length === 0 ? undefined : files.write(list);
     return {
       ...plans,
+      index: await keepCheck(files, plans, kept),
       crosswalk: crosswalk ? await writeList(crosswalk) : kept?.crosswalk,
       zipCodes: zipCodes ? await writeList(zipCodes) : kept?.zipCodes,
       drugLists: await this.drugs.writeLists(files, { ...plans, drugLists: kept?.drugLists }),

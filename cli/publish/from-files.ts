@@ -1,6 +1,7 @@
 /** Reads what `import` reads, and refuses what the API would refuse, without a server. */
 
 import { setImmediate } from 'node:timers/promises';
+import { sayDetail } from '../../src/commands/details.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import type { Line } from '../../src/json/lines.ts';
 import { count } from '../../src/lib/count.ts';
@@ -79,9 +80,9 @@ export async function addFiles(
       : readTables(files, edition.org, path, options, intake);
   const hasFaults = await unlessAborted(options.signal, reading).finally(() => bar.end());
   await checks.end();
-  for (const reason of failures.reasons) console.error(toPrintable(reason));
+  for (const reason of failures.reasons) sayDetail(toPrintable(reason));
   if (failed > 0)
-    console.error(`${count(failed, files === undefined ? 'line' : 'plan')} failed. See ${failures.path}.`);
+    sayDetail(`${count(failed, files === undefined ? 'line' : 'plan')} failed. See ${failures.path}.`);
   return hasFaults || failed > 0 ? 1 : 0;
 }
 

@@ -38,7 +38,9 @@ export const isNamed = (names: PublishOptions['remove'], market: MarketName): bo
 export const comparisonOptions = {
   'dry-run': { text: 'Only print what would change in each market.' },
   json: { text: 'Print what changes in each market as JSON.' },
-  'remove-missing': { text: 'Also publish a market that loses an insurer, most plans, or a tax credit.' },
+  'remove-missing': {
+    text: 'Also publish a market that would get worse, such as one that loses an insurer.',
+  },
   remove: {
     value: 'MARKET',
     isRepeated: true,

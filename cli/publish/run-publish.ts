@@ -59,10 +59,8 @@ export async function runPublish(
     console.error(`Held ${count(held.length, 'market')}. The folder is still safe to upload. ${remedy}`);
   }
   if (dryRun) say(`This was a dry run, so ${site.folder} was not changed.`);
-  else if (
-    changes.every(({ result }) => result !== 'held') ||
-    changes.some(({ result }) => result !== 'held' && result !== 'unchanged')
-  ) {
+  else if (changes.every(({ result }) => result === 'unchanged')) say(`No plans changed in ${site.folder}.`);
+  else if (changes.some(({ result }) => result !== 'held' && result !== 'unchanged')) {
     say(`Published to ${site.folder}. Anyone who can open that folder can read these plans.`);
     console.error(
       `To try it, run ${program} quote --from with that folder, or upload it to any static host.`,

@@ -78,14 +78,17 @@ export async function openSite(folder: string, signal: AbortSignal, configPath?:
     const files = new DataFiles(target);
     const { markets, changes } = await chooseMarkets(files, previous, edition, options);
     if (options.dryRun) return changes;
+    const isHeld = changes.some(({ result }) => result === 'held');
     const drugNames = await edition.drugs.writeNames(files, previous?.contents.drugNames, {
       ...options,
-      isHeld: changes.some(({ result }) => result === 'held'),
+      isHeld,
     });
     // `update` must not put CMS's plans back in place of a store's.
     const isTakenOver = options.isEverything && changes.some(({ result }) => result === 'replaced');
     const kept = isTakenOver ? undefined : previous?.manifest;
-    const { checked = kept?.checked, toRequest } = options;
+    const { toRequest } = options;
+    // A held market is not current, so the days until the page's warning go on.
+    const checked = (options.checked && (isHeld ? findLastCheck(kept) : options.checked)) ?? kept?.checked;
     const isNewer = JSON.stringify(kept?.request) !== JSON.stringify(opened?.manifest.request);
     const request = toRequest === undefined ? kept?.request : toRequest(isNewer ? kept?.request : undefined);
     const written = await edition.writeContents(files, { markets, drugNames }, previous?.manifest);
@@ -117,6 +120,9 @@ export async function openSite(folder: string, signal: AbortSignal, configPath?:
     publishPage: () => explain(folder, alone(switchTo)),
   };
 }
+
+/** Without a recorded check, pages go by the date, which a change of any market would renew. */
+export const findLastCheck = (manifest: Manifest | undefined) => manifest?.checked ?? manifest?.date;
 
 function explain<Result>(folder: string, work: Promise<Result>): Promise<Result> {
   return work.catch((cause: unknown) => {

@@ -60,12 +60,16 @@ export class Findings {
     );
   }
 
-  waitForFiles(states: readonly string[], year: number, absence: string, schedule: string): void {
+  /** An optional file could not be downloaded. */
+  lackFile(states: readonly string[], year: number, reason: string): void {
+    this.note(`${name({ states, year })}: ${reason} Any published values from it stay.`);
+  }
+
+  waitForFiles(states: readonly string[], year: number, absence: string): void {
     const also = year in law ? '' : `, and ${lacksLaw(year)}`;
-    const [when] = schedule.split('\n');
     if (states.every((state) => this.#today < findDueDay(state, year)))
       this.note(
-        `${name({ states, year })}: not added, because CMS does not have the files yet${also}.\n${absence}\n${when}`,
+        `${name({ states, year })}: not added, because CMS does not have the files yet${also}.\n${absence}`,
       );
     else
       this.fail(
@@ -93,6 +97,11 @@ export class Findings {
     );
   }
 
+  /** Grows whenever something goes wrong that is sure to need a look. */
+  get problemCount(): number {
+    return this.#failures.length + this.#alerts.length;
+  }
+
   get hasFailures(): boolean {
     return this.#failures.length > 0;
   }
@@ -107,7 +116,7 @@ export class Findings {
         ),
       );
       (isKnown ? notes : alerts).push(
-        `${name({ states, year })}: ${reason}${isKnown ? ' That is not new.' : ''}`,
+        `${name({ states, year })}: ${reason}${isKnown ? ' That is not new. For details, add --verbose.' : ''}`,
       );
     }
     for (const { states, year, reason, remedy } of this.#failures) {

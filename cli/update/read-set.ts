@@ -6,10 +6,11 @@ import { law } from '../../src/plan/subsidy/law.ts';
 import { unlessAborted } from '../../src/terminal/interrupt.ts';
 import type { DrugTarget } from '../drugs/import-drugs.ts';
 import type { Insurer } from '../drugs/insurers.ts';
-import { DownloadFailure, downloadAll } from '../fetch/download-all.ts';
+import { DownloadFailure, describeFailure, downloadAll } from '../fetch/download-all.ts';
 import { fetchDrugs } from '../fetch/fetch-drugs.ts';
 import { readFetched } from '../fetch/import-fetched.ts';
 import { listByState } from '../fetch/list-plans.ts';
+import { writePublishedTables } from '../fetch/published-tables.ts';
 import type { Request } from '../fetch/request.ts';
 import { type FileSet, listDrugSources } from '../fetch/sources.ts';
 import { toDrugTarget } from '../publish/drug-target.ts';
@@ -86,7 +87,7 @@ async function findReady({ year, set, states, adding }: Job, run: Run): Promise<
     if (!(error instanceof DownloadFailure && error.isAbsent)) throw error;
     absence = error.details;
   }
-  findings.waitForFiles(states, year, absence, set.schedule);
+  findings.waitForFiles(states, year, absence);
   return [];
 }
 
@@ -97,7 +98,7 @@ async function readPlans(job: Job, run: Run): Promise<Part | undefined> {
   const { org } = run.staged;
   const folder = join(run.folder, String(year));
   const byHand = { command: ['publish', site.folder], options: ['--state', job.states.join(), '--org', org] };
-  const { paths, ratingAreasRemedy } = await downloadAll(set, folder, byHand, signal);
+  const { paths, missed, ratingAreasRemedy } = await downloadAll(set, folder, byHand, signal);
   const [source] = set.sources;
   const listed = await unlessAborted(signal, listByState(join(folder, source.name), year));
   const covers = listed.size === 0 ? '' : ` It covers ${[...listed.keys()].sort().join(', ')}.`;
@@ -111,7 +112,9 @@ async function readPlans(job: Job, run: Run): Promise<Part | undefined> {
   if (plans.size === 0) return undefined;
 
   const edition = new Edition(org);
-  const files = [...paths, ...(set.isFederal ? [] : await writeAreas(job, run))];
+  for (const each of missed) findings.lackFile([...plans.keys()], year, describeFailure(each));
+  const kept = await writePublishedTables(site.previous, { missed, year, states: [...plans.keys()], folder });
+  const files = [...paths, ...kept, ...(set.isFederal ? [] : await writeAreas(job, run))];
   const listOutliers = run.values['list-outliers'] === true;
   const reading = { signal, confirmValues, listOutliers, states: new Set(plans.keys()), markets: [] };
   const code = await readFetched({ plans, ratingAreasRemedy }, year, () => addFiles(edition, files, reading));
@@ -125,8 +128,7 @@ async function readPlans(job: Job, run: Run): Promise<Part | undefined> {
     'The files give no plan with rates.',
     `The messages above name the file, row and column. ${locateFiles(job, run)}`,
   );
-  if (code !== 0)
-    findings.doubt(states, year, `the files have the problems that are named above. They are in ${folder}.`);
+  if (code !== 0) findings.doubt(states, year, `the files in ${folder} have problems.`);
   return { edition, states };
 }
 

@@ -3,6 +3,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { sayDetail, withHeldDetails } from '../../src/commands/details.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { hasOwnExchange } from '../../src/plan/enrollment/exchanges.ts';
 import { program } from '../../src/terminal/program.ts';
@@ -18,7 +19,7 @@ import {
 } from '../fetch/request.ts';
 import { isNamed, type MarketName, type PublishOptions } from '../publish/options.ts';
 import { runPublish } from '../publish/run-publish.ts';
-import type { Site } from '../publish/site.ts';
+import { findLastCheck, type Site } from '../publish/site.ts';
 import { Findings } from './findings.ts';
 import { listJobs } from './jobs.ts';
 import { type Run, readSet } from './read-set.ts';
@@ -28,6 +29,8 @@ import { listRetired } from './years.ts';
 export interface UpdateOptions extends Pick<Run, 'folder' | 'values' | 'confirmValues' | 'signal'> {
   /** The path of a table that replaces the remembered one. */
   readonly ratingAreas: string | undefined;
+  /** Also prints the messages about files that change nothing. */
+  readonly verbose: boolean;
   readonly publishing: PublishOptions;
 }
 
@@ -58,16 +61,19 @@ export async function runUpdate(site: Site, options: UpdateOptions): Promise<num
   await using _ = { [Symbol.asyncDispose]: () => rm(scratch, { recursive: true, force: true }) };
   const staged = new StagedEdition(manifest.org, site, scratch);
   for (const job of jobs) {
-    console.error(`Checking ${job.states.join(', ')} ${job.year} …`);
-    await readSet(job, { ...options, site, staged, request: asked, findings });
+    async function check() {
+      const { problemCount } = findings;
+      sayDetail(`Checking ${job.states.join(', ')} ${job.year} …`);
+      await readSet(job, { ...options, site, staged, request: asked, findings });
+      const isChanged = job.states.some((state) => staged.isChanged({ state, planYear: job.year }));
+      return isChanged || findings.problemCount > problemCount ? 'print' : 'drop';
+    }
+    await (options.verbose ? check() : withHeldDetails(check));
   }
 
   const read = staged.listMarkets();
   // The jobs go by year, so each state's latest comes last.
   const states = Object.fromEntries(read.map(({ state, planYear }) => [state, { latestYear: planYear }]));
-  const unread = findings.listUnread();
-  // A site whose years are all over has only next year to check.
-  const isCheck = unread.length === 0 && (read.length > 0 || !findings.hasFailures);
   const retire = chooseRetired(
     [...remembered.markets, ...read].filter((each) => !isRemoved(each)),
     thisYear,
@@ -75,14 +81,12 @@ export async function runUpdate(site: Site, options: UpdateOptions): Promise<num
   const { code, markets } = await runPublish(site, staged, {
     ...publishing,
     retire,
-    unread,
-    checked: isCheck ? today : undefined,
+    unread: findings.listUnread(),
+    checked: findings.hasFailures ? findLastCheck(manifest) : today,
     toRequest: recordRequest(addRequest(asked, { states, addressOptions: [] }), site.folder),
   });
-  if (!isCheck)
-    findings.note(
-      `Today does not count as a check. The last one was on ${manifest.checked ?? manifest.date}.`,
-    );
+  if (findings.hasFailures || markets.some(({ result }) => result === 'held'))
+    findings.note(`Today does not count as a check. The last one was on ${findLastCheck(manifest)}.`);
   return findings.print(markets) ? 1 : code;
 }
 

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { MarketEntry } from '../../src/published/format.ts';
 import { DataFiles } from '../publish/data-files.ts';
-import { Edition, toKey } from '../publish/edition.ts';
+import { Edition, isSameEntry, toKey } from '../publish/edition.ts';
 import type { MarketName } from '../publish/options.ts';
 import type { Site } from '../publish/site.ts';
 
@@ -30,8 +30,20 @@ export class StagedEdition extends Edition {
         paths.add(path);
       },
     });
-    const kept = this.#site.previous?.contents.markets.find((each) => toKey(each) === toKey(name));
-    this.#markets.set(toKey(name), { entry: await part.writeEntry(files, name, kept), paths });
+    this.#markets.set(toKey(name), {
+      entry: await part.writeEntry(files, name, this.#findLive(name)),
+      paths,
+    });
+  }
+
+  /** Whether a market is staged, and differs from the published one. */
+  isChanged(name: MarketName): boolean {
+    const entry = this.#markets.get(toKey(name))?.entry;
+    return entry !== undefined && !isSameEntry(entry, this.#findLive(name));
+  }
+
+  #findLive(name: MarketName): MarketEntry | undefined {
+    return this.#site.previous?.contents.markets.find((each) => toKey(each) === toKey(name));
   }
 
   override hasPlans(name: MarketName): boolean {

@@ -9,6 +9,6 @@ test('a state keeps its latest year, however old', () => {
   expect(listRetired([2024, 2025], 2028)).toEqual([2024]);
 });
 
-test("a state-based exchange's files are due half a year later", () => {
-  expect([findDueDay('OR', 2026), findDueDay('OR', 2027)]).toEqual(['2026-01-01', '2027-07-01']);
+test("the federal files are due at open enrollment, and a state-based exchange's in July", () => {
+  expect([findDueDay('OR', 2026), findDueDay('OR', 2027)]).toEqual(['2025-11-01', '2027-07-01']);
 });

@@ -24,6 +24,6 @@ export function listRetired(years: readonly number[], thisYear: number): number[
   return years.filter((year) => year < thisYear - 1 && year < Math.max(...years));
 }
 
-/** Returns the day from which missing files mean that they have probably moved, as yyyy-MM-dd. */
+/** Returns the day from which missing files need a look, as yyyy-MM-dd. Open enrollment begins on November 1. */
 export const findDueDay = (state: string, year: number): string =>
-  hasOwnExchange(state, year) ? `${year}-07-01` : `${year}-01-01`;
+  hasOwnExchange(state, year) ? `${year}-07-01` : `${year - 1}-11-01`;

@@ -1,4 +1,5 @@
 import { toPrintable } from '../lib/printable.ts';
+import { areDetailsHeld, sayDetail } from './details.ts';
 
 const barWidth = 20;
 
@@ -36,7 +37,7 @@ export class ProgressBar {
   /** Prints a line above the bar. It may have text from files or stored plans. */
   say(text: string): void {
     this.clear();
-    process.stderr.write(`${toPrintable(text)}\n`);
+    sayDetail(toPrintable(text));
   }
 
   /** Stops drawing. */
@@ -47,6 +48,7 @@ export class ProgressBar {
 
   #draw(): void {
     if (this.#progress === undefined || this.#progress === this.#drawn) return;
+    if (!this.#terminal && areDetailsHeld()) return;
     this.#drawn = this.#progress;
     const text = toText(this.#progress, this.#terminal);
     // A line that wraps cannot be redrawn.

@@ -88,7 +88,7 @@ test.each([
   ['it would have no rates of insurer 22222', [one, two, { ...other, ratedAreas: [] }]],
   ['it would have no benefits of insurer 22222', [one, two, { ...other, benefits: {} }]],
   ['it would lose ehbShare in 3 of 3 plan variants', change({ ehbShare: '' })],
-  ['the tax credit would be lost in Harris County', [{ ...one, lacksAges: ['40'] }, two, other]],
+  ['the tax credit would be lost in Harris County', [{ ...one, ehbShare: '' }, two, other]],
   ['it would move premiums in 3 plan variants', change({ rate: 200 })],
 ])('nothing changes if %s, until that is confirmed', async (reason, plans) => {
   const store = await open();
