@@ -35,6 +35,7 @@ export async function publishFetched(
 ): Promise<number> {
   const {
     year,
+    folder,
     remembered,
     drugs,
     addressOptions,

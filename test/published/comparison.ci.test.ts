@@ -125,6 +125,79 @@ test.each([
   expect(await run(next)).toMatchObject([{ result: 'replaced', reasons: [] }]);
 });
 
+/** Twenty plans of one insurer, and seven of another. The first are the cheapest. */
+const many = Array.from({ length: 27 }, (_, at) =>
+  edit(
+    makePlan(at, 400 + at, { birthCost: 900, issuer: at < 20 ? 'Big' : 'Small' }),
+    '11111',
+    at < 20 ? '11111' : '22222',
+  ),
+);
+const changeLast = (count: number, change) =>
+  many.map((plan, at) => (at < many.length - count ? plan : change(plan)));
+const doubleRates = (plan) => withRates(plan, { prices: { 0: 2 * plan.premiums[0].prices[0] } });
+const dropField = ({ birthCost: _, ...plan }) => plan;
+const dropBenefits = (plan) => ({ ...plan, benefits: [] });
+const raiseCopays = (plan) => ({
+  ...plan,
+  benefits: plan.benefits.map((each) => (each.copay ? { ...each, copay: 20 * each.copay } : each)),
+});
+const dropLimits = (plan) => ({
+  ...plan,
+  planCostShares: { ...plan.planCostShares, deductible: 0, outOfPocketLimit: 100 },
+});
+
+test.each([
+  [
+    'a few plans lose a field',
+    changeLast(5, dropField),
+    'unchecked',
+    'most of birthCost from 5 plan variants',
+  ],
+  [
+    'the rates of a few plans move far',
+    changeLast(5, doubleRates),
+    'unchecked',
+    'premiums in 5 plan variants, by up to 100%',
+  ],
+  [
+    'all rates move a little',
+    many.map((plan) => withRates(plan, { prices: { 0: 440 } })),
+    'unchecked',
+    'the benchmark in 1 county',
+  ],
+  ['the landscape file confirms rates', many.map(doubleRates), 'agrees', 'premiums in 27 plan variants'],
+  [
+    'the landscape file confirms deductibles',
+    many.map(dropLimits),
+    'agrees',
+    'the expected cost of care in 27',
+  ],
+])('a market goes ahead, and says what changes, if %s', async (_, plans, landscape, text) => {
+  const { run } = await open(toWhole(many));
+  const [{ result, comparison }] = await run(toWhole(plans, checked(landscape)));
+  expect([result, comparison.changes.join()]).toEqual(['replaced', has(text)]);
+});
+
+const zipCodes = ['77004', '77005', '77006'].map((zipCode) => ({ zipCode, counties: [counties.TX] }));
+
+test.each([
+  ['lose birthCost in 27 of 27 plan variants', many.map(dropField), {}],
+  ['lose birthCost in 6 of 7 plan variants of Small 22222', changeLast(6, dropField), {}],
+  ['lose benefits in 6 of 27', many.map((plan, at) => (at < 6 ? dropBenefits(plan) : plan)), {}],
+  ['move premiums in 6 plan variants', changeLast(6, doubleRates), {}],
+  [
+    'move the benchmark in 1 county',
+    many.map((plan, at) => (at < 2 ? withRates(plan, { prices: { 0: 200 } }) : plan)),
+    {},
+  ],
+  ['move the expected cost of care', many.map(raiseCopays), checked('agrees')],
+  ['zipCodes would shrink from 3 entries to 1', many, { zipCodes: zipCodes.slice(2) }],
+])('a market is held for one reason: %s', async (reason, plans, declared) => {
+  const { run } = await open(toWhole(many, { zipCodes }));
+  expect(await run(toWhole(plans, declared))).toMatchObject([{ result: 'held', reasons: [has(reason)] }]);
+});
+
 test('a held market keeps its drug lists, crosswalk and places, while another goes ahead', async () => {
   const declare = (county: string) => ({
     crosswalk: [{ from: '11111TX0010009', to: '11111TX0010001', counties: [county] }],

@@ -66,6 +66,7 @@ test('a site goes through a year', async () => {
     results: { [`TX ${year}`]: 'held', [`OK ${year}`]: 'replaced' },
   });
   expect([await benchmark('TX'), await benchmark('OK')]).toEqual([460, 360]);
+  expect(readManifest().checked).toBe(`${year}-07-01`);
   expect((await update(`${year}-09-02`, '--remove-missing')).code).toBe(0);
   expect(await benchmark('TX')).toBe(500);
   serve(year, { TX: { 11111: 400, 33333: 500 }, OK: { 44444: 300 } });
@@ -117,9 +118,9 @@ test('a year whose files have changed their layout, and a state that they lack, 
 test('a new year without rates is not added, and one that is overdue needs a look', async () => {
   const { server, serve, update, readManifest } = await start();
   server.publish(`${next}/plan-attributes-puf.zip`, '<html><title>Page Not Found</title>');
-  expect(await update(`${year}-12-31`)).toMatchObject({ code: 0, errors: has('titled "Page Not Found"') });
-  expect(await update(`${next}-01-01`)).toMatchObject({ code: 1, errors: has('The files are overdue') });
-  expect(readManifest().checked).toBe(`${year}-12-31`);
+  expect(await update(`${year}-10-31`)).toMatchObject({ code: 0, errors: has('titled "Page Not Found"') });
+  expect(await update(`${year}-11-01`)).toMatchObject({ code: 1, errors: has('The files are overdue') });
+  expect(readManifest().checked).toBe(`${year}-10-31`);
   serve(next, { TX, OK }, (text) => text.replaceAll(/\n.*OK.*Rating Area.*/g, ''));
   const { errors, results } = await update(`${next}-01-02`);
   expect(errors).toContain(`OK ${next}: not added.\n  The files give no plan with rates.`);
@@ -135,7 +136,10 @@ test('a harmless cell needs one look, not one a day', async () => {
   const change = (text: string) => text.replace('$10.00', 'ten');
   serve(year, { TX }, change);
   expect(await update(today)).toMatchObject({ code: 1, errors: has('CopayInnTier1') });
-  expect(await update(today)).toMatchObject({ code: 0, errors: has('That is not new.') });
+  const { code, errors } = await update(today);
+  expect([code, errors]).toEqual([0, has('That is not new.')]);
+  expect(errors).not.toContain('CopayInnTier1');
+  expect(await update(today, '--verbose')).toMatchObject({ code: 0, errors: has('CopayInnTier1') });
 });
 
 test('drug lists are remembered by state, and an unreachable one keeps its earlier version', async () => {

@@ -1,13 +1,14 @@
 /** Measures how far a plan's premiums and expected costs move for a few standard households. */
 import { noDrugData } from '../../plan/drugs/household-drugs.ts';
 import { HouseholdCosts } from '../../plan/quote/household-costs.ts';
-import { type Person, toHousehold } from '../../plan/rating/household.ts';
+import { toHousehold } from '../../plan/rating/household.ts';
 import { priceHousehold, type Rates } from '../../plan/rating/premium.ts';
 import type { PlanCard } from '../../plan/rating/rate-card.ts';
+import type { QuotePerson } from '../../plan/types.ts';
 
-export const family: readonly Person[] = [{ age: 40 }, { age: 38 }, { age: 8 }];
+export const family: readonly QuotePerson[] = [{ age: 40 }, { age: 38 }, { age: 8 }];
 
-const households: readonly (readonly Person[])[] = [
+const households: readonly (readonly QuotePerson[])[] = [
   [{ age: 21 }],
   [{ age: 40 }],
   [{ age: 60, usesTobacco: true }],
