@@ -22,7 +22,7 @@ export interface Comparison {
   readonly isFictional: boolean;
   /** Whether the new plans are declared to be the whole market. */
   readonly isWhole: boolean;
-  /** What differs. Empty for a new market. */
+  /** What differs. Empty unless the market had real plans. */
   readonly changes: readonly string[];
   /** Empty unless the market would get worse. */
   readonly reasons: readonly string[];
@@ -49,7 +49,7 @@ export async function compareMarket(
     after: now.count(benchmarks.after),
     isFictional: hasOnlyExamples,
     isWhole: Boolean(now.declared.benchmarkPlans?.length),
-    changes: former === undefined ? [] : [...listChanges(measures), ...others],
+    changes: planCount === 0 ? [] : [...listChanges(measures), ...others],
     reasons:
       planCount > 0 && hasOnlyExamples
         ? ['its real plans would give way to the examples']
