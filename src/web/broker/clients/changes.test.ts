@@ -130,3 +130,13 @@ test.each([
   const withNotes = (notes) => changeClient(first, 1, { notes });
   expect(addList(withNotes(own), withNotes(copy)).clients[0].notes).toBe(both);
 });
+
+test('the remarks of the latest export stay, whichever list has it', async () => {
+  const { list: newer } = await importRows(
+    first,
+    [`${pat},Active`, `${sam},Terminated`],
+    'Client,DOB,Phone,ZIP,Income,Current plan,Status',
+  );
+  for (const list of [addList(first, newer), addList(newer, first)])
+    expect(list.remarks).toEqual([expect.stringMatching(/^Left out.*Sam Lee/)]);
+});

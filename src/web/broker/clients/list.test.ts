@@ -110,6 +110,18 @@ test('the workbook of clients that release 06dd27fa downloaded opens as an expor
   ]);
 });
 
+test('a spouse on another plan still shares the tax credit', async () => {
+  const { list } = await importRows(
+    empty,
+    [`7,Al,40,77004,60000,${plan}`, '7,Bo,38,77004,60000,98102TX0010002'].map(
+      (row, at) => `${row},${at ? 'Spouse' : 'Self'}`,
+    ),
+    'Family ID,Client,Age,ZIP,Income,Current plan,Relationship',
+  );
+  const { people } = toClient(parseList(writeList(list), now).clients[0], 2027).household;
+  expect(people[1]).toEqual({ age: 38, needsCoverage: false, hasOtherPlan: true });
+});
+
 test('in the next plan year, everyone is older and the current plan is unknown', () => {
   const [saved] = parseList(JSON.stringify(released), now).clients;
   const [pat, lee] = [toClient(list.clients[0], 2028), toClient(saved, 2028)];
