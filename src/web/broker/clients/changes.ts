@@ -131,7 +131,10 @@ function joinNotes(own = '', copy = ''): string | undefined {
 }
 
 function takeFromCopy(own: SavedClient, copy: SavedClient) {
-  const { name, listed, isMissing } = compareExports(copy.listed, own.listed) > 0 ? copy : own;
+  const order = compareExports(copy.listed, own.listed);
+  // If neither is known to be later, the copy counts like a new export, whose changes the preview shows.
+  const { name, listed } = order >= 0 ? copy : own;
+  const { isMissing } = order > 0 ? copy : own;
   const { saved, conflicts } = combine(rebase(own, listed), rebase(copy, listed), listed);
   const client = {
     ...own,

@@ -196,6 +196,11 @@ describe('a copy', () => {
       expect([read(list).household.income, listDrugs(list)]).toEqual([58_000, [['11'], []]]);
   });
 
+  test('with another export of the same day shows its changes', async () => {
+    const { changed } = importCopy(first, await update(empty, { Income: '58000' }));
+    expect(changed).toMatchObject([{ facts: ['income'] }]);
+  });
+
   test('is recognized by the client’s ID, however much has changed', () => {
     const household = (query: string) => ({ query, savedOn: '2026-11-27' });
     const own = saveHousehold(empty, undefined, 'Al', household('zipCode=77004&age=30'));
