@@ -8,6 +8,7 @@ const copies: Readonly<Record<string, RegExp>> = {
   'charts/planbase/Chart.yaml': /(?<=^(?:version|appVersion): ).+/gm,
   Dockerfile: /(?<=org\.opencontainers\.image\.version=")[^"]+/,
   'packages/planbase-quotes/package.json': /(?<=^ {2}"version": ")[^"]+/m,
+  'generator/package.json': /(?<=^ {2}"version": ")[^"]+/m,
 };
 
 /** Returns the path and the new text of each file that has another version. */
