@@ -32,7 +32,7 @@ export const importPlans = defineCommand(
         text: 'With --replace, also update plans that someone else has changed, and undo edits to CMS plans.',
       },
       'remove-missing': {
-        text: 'With --replace, remove the services and rates that a table lacks, and the insurers that CMS files lack.',
+        text: 'With --replace, remove the services and rates that a table lacks, and accept CMS files that make a market worse.',
       },
       wait: waitOption,
       ...apiOptions,

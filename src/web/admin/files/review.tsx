@@ -127,7 +127,7 @@ function NotApplied({
   );
 }
 
-/** Asks whether insurers have left, or were only left out of the files. */
+/** Asks whether files that make a market worse are right, or only a part of it. */
 function Refusal({ text, state }: { readonly text: string; readonly state: FilesState }) {
   return (
     <div class="two">
