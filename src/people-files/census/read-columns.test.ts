@@ -157,6 +157,7 @@ test.each([
 test.each([
   ['With Company', 'Y', 'N', 'Y'],
   ['Has Other Insurance', '', 'X', ''],
+  ['Off Payroll', '', '6/30/2026', ''],
   ['Specialty', 'Dental', 'Vision', 'Ortho'],
   ['Notes', 'Left a message', '', ''],
   ['Notes', 'Wants dental', '', ''],

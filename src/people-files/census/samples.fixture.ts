@@ -266,6 +266,13 @@ const pay = toSamples('ichra', [
     'Employee Type,Hourly Rate,Annual Salary|Hourly,20,41600|Salaried,25,52000',
     '31200, 52000',
   ],
+  ['H and S as a class', 'Class,Hourly Rate,Annual Salary|H,20,41600|S,25,52000', '31200, 52000'],
+  [
+    'salaried or not',
+    'Salaried,Hourly Rate,Annual Salary|N,20,41600|Y,25,52000',
+    '31200, 52000',
+    { asks: ['Salaried=?'] },
+  ],
   ['H and S', 'Status,Hourly Rate,Annual Salary|H,20,41600|S,25,52000', '31200, 52000'],
   [
     'a salary that is not exempt',

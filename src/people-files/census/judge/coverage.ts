@@ -24,6 +24,7 @@ const answers: readonly (readonly [Column, Topic, ...Topic[]])[] = [
   ['active', topics.eligibility, topics.plans],
   ['coverage', topics.choices, topics.plans],
   ['coverage', topics.plans],
+  ['coverage', toTopic('insured, apply, signing up')],
   ['waived', toTopic('exclud*')],
 ];
 
@@ -92,7 +93,7 @@ const departures = toTopic(
 );
 
 /** `Last day worked: 11/30/2026` ends coverage, and `Wife: 3/4/1990` adds a person. */
-export const judgeDates: Judge = ({ header, values, cutoff, has }) => {
+export const judgeDates: Judge = ({ header, values, cells, cutoff, has }) => {
   const isEnding = topics.endings.isIn(header) || topics.waivers.isIn(header);
   // Spreadsheets count days, so 46000 is a day in 2025.
   const isSerial = (text: string) => (isEnding || topics.births.isIn(header)) && /^\d{5}$/.test(text);
@@ -109,7 +110,7 @@ export const judgeDates: Judge = ({ header, values, cutoff, has }) => {
   if (isOnlyAbout(rest, topics.births) || (prefix !== '' && rest === ''))
     return { holds, action: 'ask', column: `${prefix}birth` };
   const areBirths = topics.births.isIn(header) || isOnlyAbout(header, topics.children);
-  return areBirths || namesDependent(header)
-    ? { holds: 'dates of birth', action: askIf(areBirths) }
-    : 'harmless';
+  if (areBirths || namesDependent(header)) return { holds: 'dates of birth', action: askIf(areBirths) };
+  // A date that only a few people have may be when they left.
+  return most(cells, Boolean) ? 'harmless' : { holds: 'end dates', action: 'remark' };
 };

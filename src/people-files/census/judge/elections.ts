@@ -27,7 +27,9 @@ export const judgeElections: Judge = (column) => {
 const isAboutCoverage = (header: string): boolean =>
   isOnlyAbout(header, topics.choices, topics.plans) || isOnlyAbout(header, topics.plans, topics.choices);
 
-const products = toTopic('product*, line*, plan*, benefit*, medical, health, insurance');
+const products = toTopic(
+  'product*, line*, plan*, benefit*, medical, health, insurance, selection*, package*',
+);
 const insurers = toTopic('carrier, insurer, issuer');
 const medicalWords = toTopic(
   'm, med, medical, health, aca, ifp, marketplace, individual, hmo, ppo, epo, bronze, silver, gold',

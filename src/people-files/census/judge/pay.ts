@@ -8,6 +8,7 @@ import { askIf, isOnlyAbout, type Judge, most, namesDependent } from './evidence
 
 const isDollars = (text: string): boolean => ['usd', '$'].includes(text.toLowerCase());
 const hourly = toTopic('hourly');
+const payKinds = toTopic('hourly, salaried');
 const isDay = isOneOf('day');
 
 /** `Employee type: Hourly, Salary` says who is paid by the hour. `Basis: Week` says what an amount is for. */
@@ -19,7 +20,8 @@ export const judgeUnits: Judge = ({ header, values, purpose, has, isDescriptive 
   const types = values.map(readPayType);
   const isKind = (type: (typeof types)[number]) => type === hoursPerYear || typeof type === 'string';
   const hasWord = values.some((text, at) => text.length > 2 && isKind(types[at]));
-  if (purpose === 'ichra' && hasWord && types.every(isKind)) {
+  const areLetters = has('hourlyPay') && values.toSorted().join() === 'H,S';
+  if (purpose === 'ichra' && (hasWord || areLetters) && types.every(isKind)) {
     const column = values.every((text) => readExempt(text) !== undefined) ? 'exempt' : 'payType';
     if (types.every((type) => type === 'unstated') && column === 'payType') return 'harmless';
     return has(column) ? 'harmless' : { holds, action: 'use', column };
@@ -27,6 +29,8 @@ export const judgeUnits: Judge = ({ header, values, purpose, has, isDescriptive 
   // `Class: Full-time hourly` is a status that includes the kind of pay.
   if (purpose === 'ichra' && values.some(hourly.isIn) && values.every(describesJob))
     return { holds, action: 'use', column: 'status' };
+  if (has('hourlyPay') && !has('payType') && isOnlyAbout(header, payKinds))
+    return { holds, action: 'ask', advice: 'Add a column "Pay type" with Hourly or Salary.' };
   if (isDescriptive || !(has('hourlyPay') || has('pay') || has('income'))) return undefined;
   const hasUnits = most(
     values,

@@ -181,7 +181,8 @@ export const meanings = {
   /** A year, or the day on which the policy begins. */
   planYear: {
     label: 'plan year',
-    headers: `[plan/policy/coverage/benefit/enrollment] year/yr, plan/policy/coverage period/start/eff/effective,
+    headers: `[plan/policy/coverage/benefit/enrollment/contract/program/effective] year/yr, py,
+      plan/policy/coverage period/start/eff/effective,
       [plan/policy/coverage] eff/effective/start/begin date/dt, effective`,
     for: book,
     reads: 'each',

@@ -98,7 +98,7 @@ export const statuses = toTopic('status, stat, standing');
 
 /** Dates that are in the past for people who have left. */
 export const endings =
-  toTopic(`end, ends, ended, term, termed, terminat*, stop, last day, separat*, cancel*, exp, expir*,
+  toTopic(`end, ends, ended, term, termed, terminat*, stop, last/final day, last worked, departure, separat*, cancel*, exp, expir*,
   left, exit, resign*, retire*, inactive, until, through, thru`);
 export const returns = toTopic('rehire*, re hire*, return*, reinstat*');
 
@@ -115,7 +115,7 @@ export const unitsOfTime =
   semimonthly, quarterly, annual/annually, yearly, piece*, by the hour`);
 
 export const headcounts =
-  toTopic(`household, family, size, member*, people, persons, individuals, lives, applicant*,
+  toTopic(`household, hh, family, size, member*, people, persons, individuals, lives, applicant*,
   enrollee*, insured*, on [the] policy/plan/application/app`);
 export const links =
   toTopic(`family, fam, household, hh, subscriber, sponsor, policy, contract, case, application, app, ffm,
@@ -125,7 +125,7 @@ export const identifiers = toTopic('id, number, no, num, seq*, ssn');
 /** These leave the meaning of a header as it is. Any other word may reverse it, as in `Other coverage`. */
 export const fillers =
   toTopic(`is, has, the, of, in, for, on, yn, y n, flag, indicator, date, dt, day, worked, use, user,
-  status, type, code, level, option, choice, category, class, description, amount, amt, total, count, number, num, no of,
+  status, type, code, level, option, choice, category, class, description, amount, amt, total, count, number, num, no of, qty,
   employee, ee, worker, member, client, job, position, employment, policy, current, base, gross, regular, estimated, est`);
 
 /** Their cells are never kept. */
