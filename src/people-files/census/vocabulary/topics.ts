@@ -126,7 +126,7 @@ export const identifiers = toTopic('id, number, no, num, seq*, ssn');
 export const fillers =
   toTopic(`is, has, the, of, in, for, on, yn, y n, flag, indicator, date, dt, day, worked, use, user,
   status, type, code, level, option, choice, category, class, description, amount, amt, total, count, number, num, no of, qty,
-  employee, ee, worker, member, client, job, position, employment, policy, current, base, gross, regular, estimated, est`);
+  employee, ee, emp, worker, member, client, job, position, employment, policy, current, base, gross, regular, estimated, est`);
 
 /** Their cells are never kept. */
 export const secrets =
