@@ -80,11 +80,6 @@ test.each([
   expect(clients.map(({ row, problems }) => problems[0] ?? row)).toEqual(rows);
 });
 
-test("next year's application, with another ID and income, is the same client's", async () => {
-  const rows = ['1,30000,1/1/2026', '2,51000,1/1/2027'].map((row) => `Al Ash,1/1/1980,77004,${row}`);
-  expect((await read('Client,DOB,ZIP,Family ID,Income,Effective Date', ...rows)).clients).toHaveLength(1);
-});
-
 test("a child under the client's name may have a phone of their own", async () => {
   const rows = ['40,555-0101', '16,555-0102'].map((row) => `Al Ash,${row},77004,30000,Gold`);
   const file = new File([['Client,Age,Phone,ZIP,Income,Plan', ...rows].join('\n')], 'b.csv');

@@ -3,7 +3,7 @@ import type { CensusRow } from '../census/census-row.ts';
 import { toPlain } from '../census/corrections.ts';
 import { readLongZipCode } from '../census/values.ts';
 import { incomeColumns } from './income.ts';
-import { listCells, readTerm } from './policy-cells.ts';
+import { listCells } from './policy-cells.ts';
 
 /** Returns the same text for `12 Elm St Apt 4` and `12 Elm Street #4`. */
 export function toStreet({ cells }: CensusRow): string {
@@ -42,9 +42,8 @@ export function areNamesakes(one: CensusRow, other: CensusRow): boolean {
   if ([sameZipCode, sameCounty, sameStreet].some((same) => same(one, other) === false)) return true;
   if (sameStreet(one, other)) return false;
   if (samePhone(one, other) === false) return true;
-  // A client gets a new application ID each year, and sometimes with a new plan.
-  const toYear = (row: CensusRow) => readTerm(row, Number(row.table.cutoff.slice(0, 4))).start.slice(0, 4);
-  return sameId(one, other) === false && sameIncome(one, other) === false && toYear(one) === toYear(other);
+  // A client who changes plans may get a new application ID.
+  return sameId(one, other) === false && sameIncome(one, other) === false;
 }
 
 /** Bounds the comparisons for each row. */
