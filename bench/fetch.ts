@@ -1,9 +1,9 @@
 import { basename, join } from 'node:path';
 import { listFileSets } from '../cli/fetch/sources.ts';
-import { peakMiB } from '../test/support/memory.ts';
 import type { Bench, Place } from './bench.ts';
 import { writeFederalFiles } from './federal-files.ts';
 import { federal, listPlans, type StandardPlan } from './federal-market.ts';
+import { measurePeakMiB } from './harness/memory.ts';
 import { pack } from './harness/zip.ts';
 import { type Fact, makeFolder, toTable, untilCopied } from './imports.ts';
 import { packLandscape } from './landscape-file.ts';
@@ -78,23 +78,13 @@ async function runFetch(place: Place, archives: Archives, option: string) {
   });
   place.started.defer(async () => child.kill());
   const errors: { text: string; afterS: number }[] = [];
-  let mostMiB = 0;
+  const peak = measurePeakMiB(child);
   for await (const text of child.stderr.pipeThrough(new TextDecoderStream())) {
     process.stderr.write(text);
     errors.push({ text, afterS: (performance.now() - beganMs) / 1_000 });
-    mostMiB = Math.max(mostMiB, readPeakMiB(child.pid));
   }
   if ((await child.exited) !== 0) throw new Error('fetch did not succeed');
-  return { errors, cpuS: Number(child.resourceUsage()?.cpuTime.total) / 1e6, mostMiB };
-}
-
-/** Returns 0 once the process has ended. Its `maxRSS` would be that of this process, if that is higher. */
-function readPeakMiB(pid: number): number {
-  try {
-    return peakMiB(pid);
-  } catch {
-    return 0;
-  }
+  return { errors, cpuS: Number(child.resourceUsage()?.cpuTime.total) / 1e6, mostMiB: await peak };
 }
 
 /** Returns the required files, with a table of rating areas as the landscape file. */

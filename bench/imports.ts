@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Redis } from 'ioredis';
 import { table } from '../src/terminal/print.ts';
 import type { LonePlace, Place } from './bench.ts';
+import { measurePeakMiB } from './harness/memory.ts';
 import { ownRoot } from './harness/processes.ts';
 import { untilProjected } from './plans.ts';
 
@@ -31,10 +32,9 @@ export async function runImport({ devEnv, started }: Place, files: readonly stri
     stdio: ['ignore', 'inherit', 'inherit'],
   });
   started.defer(async () => importer.kill());
-  const exitCode = await importer.exited;
+  const [exitCode, peakMiB] = await Promise.all([importer.exited, measurePeakMiB(importer)]);
   if (exitCode !== 0) throw new Error(`The import ended with exit code ${exitCode}.`);
-  const usage = importer.resourceUsage();
-  return { cpuS: Number(usage?.cpuTime.total) / 1e6, peakMiB: (usage?.maxRSS ?? 0) / 1_048_576 };
+  return { cpuS: Number(importer.resourceUsage()?.cpuTime.total) / 1e6, peakMiB };
 }
 
 /** Imports files, and waits until searches and the history have the plans. */

@@ -7,6 +7,7 @@ import type { LoneBench, LonePlace } from './bench.ts';
 import { writeFederalFiles } from './federal-files.ts';
 import { federal, listPlans, listTexasPlans } from './federal-market.ts';
 import { type CountyMarket, family, isRight, listAreas, shopper } from './federal-quotes.ts';
+import { measurePeakMiB } from './harness/memory.ts';
 import { ownRoot } from './harness/processes.ts';
 import { median } from './harness/statistics.ts';
 import { type Findings, type Pair, takeTurn, takeTurns, toMeasure } from './harness/turns.ts';
@@ -86,16 +87,15 @@ async function run({ devEnv, started }: LonePlace, command: readonly string[], r
   const beganMs = performance.now();
   const child = Bun.spawn([...command], { cwd: root, env: devEnv, stdio: ['ignore', 'pipe', 'pipe'] });
   started.defer(async () => child.kill());
-  const [code, output, errors] = await Promise.all([child.exited, child.stdout.text(), child.stderr.text()]);
+  const [code, output, errors, peakMiB] = await Promise.all([
+    child.exited,
+    child.stdout.text(),
+    child.stderr.text(),
+    measurePeakMiB(child),
+  ]);
   const tookMs = performance.now() - beganMs;
   if (code !== 0) throw new Error(`${command.join(' ')} ended with exit code ${code}: ${errors}`);
-  const usage = child.resourceUsage();
-  return {
-    output,
-    tookMs,
-    cpuMs: Number(usage?.cpuTime.total) / 1e3,
-    peakMiB: (usage?.maxRSS ?? 0) / 2 ** 20,
-  };
+  return { output, tookMs, cpuMs: Number(child.resourceUsage()?.cpuTime.total) / 1e3, peakMiB };
 }
 
 async function checkQuotes(site: string, counties: readonly CountyMarket[]): Promise<void> {
