@@ -100,11 +100,7 @@ export async function chooseMarkets(
   const { plans = [], others = [] } = Object.groupBy(names.values(), (name) =>
     edition.hasPlans(name) || withPlans(live.get(toKey(name))) ? 'plans' : 'others',
   );
-  for (const name of plans) {
-    // The heap is large by now, so the collector would wait until the garbage of many markets had piled up.
-    if (edition.hasPlans(name)) Bun.gc(true);
-    await choose(name);
-  }
+  for (const name of plans) await choose(name);
   for (const name of others) {
     // The ZIP codes of a year without plans also place the shoppers of the state's other years.
     const isHeld = changes.some(({ state, result }) => state === name.state && result === 'held');

@@ -26,7 +26,7 @@ export interface Table {
 const maxRowsAboveHeader = 20;
 /** How much of a file is read to detect its format. */
 const maxBeginningBytes = 65_536;
-/** A workbook needs random access, so one inside an archive is held in memory, still compressed. */
+/** A workbook needs random access, so one inside an archive is held in memory while it is read, still compressed. */
 const maxInnerWorkbookBytes = 128 * 2 ** 20;
 
 /**
@@ -94,9 +94,29 @@ async function openArchive(entries: readonly ZipEntry[], archive: string): Promi
   return tables;
 }
 
+/**
+ * Releases the workbook once a sheet has been read to its end, so that the landscape file's 50 MB don't stay for a whole
+ * import. Any further pass extracts it again.
+ */
 async function openInnerWorkbook(entry: ZipEntry, name: string): Promise<Table[]> {
   if (entry.size > maxInnerWorkbookBytes)
     throw new ExplainedError(`${name} is larger than 128 MiB. Unpack it first.`);
+  let held: ZipEntry[] | undefined = await extractParts(entry, name);
+  let isOpen = false;
+  const parts = held.map(({ path, size }, at) => ({
+    path,
+    size,
+    async *read() {
+      yield* (held ?? (await extractParts(entry, name)))[at]?.read() ?? [];
+      if (isOpen) held = undefined;
+    },
+  }));
+  const tables = await openWorkbook(parts, name);
+  isOpen = true;
+  return tables;
+}
+
+async function extractParts(entry: ZipEntry, name: string): Promise<ZipEntry[]> {
   const bytes = new Uint8Array(entry.size);
   let length = 0;
   for await (const chunk of entry.read()) {
@@ -104,7 +124,7 @@ async function openInnerWorkbook(entry: ZipEntry, name: string): Promise<Table[]
     length += chunk.length;
   }
   // A blob would be a second copy, and Bun streams it in huge chunks, each of which is unpacked at once.
-  return await openWorkbook((await openIfZip(bytes, name)) ?? [], name);
+  return (await openIfZip(bytes, name)) ?? [];
 }
 
 const openCsv = (read: () => Chunks, name: string, delimiter: string): Promise<Table> =>

@@ -228,11 +228,11 @@ test('the rest of a row can be left out', async () => {
   ]);
 });
 
-test('a workbook may be in a zip archive', async () => {
+test('a workbook may be in a zip archive, and can be read more than once', async () => {
   const archive = new File([zipSync({ 'data/areas.xlsx': withCells(['A2']) })], 'areas.zip');
-  expect(await openTables(archive)).toMatchObject([
-    { file: 'areas.zip/data/areas.xlsx', sheet: 'S0', beginning: [[], [number('1')]] },
-  ]);
+  const [tables, rows] = [await openTables(archive), [[], [number('1')]]];
+  expect(tables).toMatchObject([{ file: 'areas.zip/data/areas.xlsx', sheet: 'S0', beginning: rows }]);
+  for (const _ of [1, 2]) expect((await Array.fromAsync(tables[0].batches())).flat()).toEqual(rows);
 });
 
 function withCells(references: readonly string[], after = ''): Uint8Array {

@@ -27,9 +27,12 @@ interface OpenPlan extends CmsPlan {
 }
 
 /** By id. One file may have a plan in several years. */
-type OpenPlans = ReadonlyMap<string, readonly OpenPlan[]>;
+type OpenPlans = Map<string, readonly OpenPlan[]>;
 
-/** Reads each file once. The rows of a plan may be anywhere, so all plans are in memory before the first is yielded. */
+/**
+ * Reads each file once. The rows of a plan may be anywhere, so all plans are in memory before the first is yielded. Each is
+ * released from then on, to make room for what the caller keeps of it.
+ */
 export async function* readPlans(
   file: CmsFile,
   files: CmsFiles,
@@ -43,10 +46,14 @@ export async function* readPlans(
   const plans = [...byId.values()].flat();
   const convert = (plan: OpenPlan) => toStatedPlan(plan, org, files, premiums, networks);
   for (const listing of listPlans(plans, org, premiums, convert)) yield { ...listing, isComplete };
-  for (const plan of plans) {
+  byId.clear();
+  premiums?.expect(plans.flatMap(({ rated }) => rated ?? []));
+  plans.reverse();
+  for (let plan = plans.pop(); plan !== undefined; plan = plans.pop()) {
     if (files.benefits !== undefined && plan.benefits.length === 0)
       gaps.add(`Plans without benefits in ${files.benefits.table.file}`, plan.id);
     yield { kind: 'plan', plan: convert(plan) };
+    if (plan.rated !== undefined) premiums?.release(plan.rated);
   }
   premiums?.accountForRates(`whose plan is not in ${file.table.file}`);
   yield* gaps.list();

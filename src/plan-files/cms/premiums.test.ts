@@ -319,3 +319,10 @@ test('stored plans get their rates in an order that does not change, so that an 
   }
   await expect(convertFiles(rates)).rejects.toThrow('These files only have rates.');
 });
+
+test('a variant gets its rates although other plans come between it and the first', async () => {
+  const files = toFiles({});
+  const others = ['11111WY0010002-01', '11111WY0010001-02'].map((id) => `2026,${id},S1,PPO,1/1/2026,$500,`);
+  const { plans } = await convertFiles({ ...files, 'plans.csv': [files['plans.csv'], ...others].join('\n') });
+  expect(plans.map(({ premiums }) => premiums?.length ?? 0)).toEqual([1, 0, 1]);
+});

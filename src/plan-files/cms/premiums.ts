@@ -34,6 +34,8 @@ export class CmsPremiums {
   readonly #serviceAreas: IssuerIndex<ServiceArea>;
   readonly #rates: PlanRates;
   readonly #unusedRates: Set<string>;
+  /** By `toRateKey`: how many plans are still to come. */
+  readonly #expected = new Map<string, number>();
   /** The variants of a plan follow each other, and share their premiums. */
   #last: { readonly key: string; readonly premiums: Premium[] } | undefined;
 
@@ -77,6 +79,22 @@ export class CmsPremiums {
     const key = JSON.stringify({ ...plan, name: undefined });
     if (this.#last?.key !== key) this.#last = { key, premiums: this.#join(plan) };
     return this.#last.premiums;
+  }
+
+  /** Names the plans that `release` will be called for. */
+  expect(plans: readonly RatedPlan[]): void {
+    for (const { standardId, planYear } of plans) {
+      const key = toRateKey(standardId, planYear);
+      this.#expected.set(key, (this.#expected.get(key) ?? 0) + 1);
+    }
+  }
+
+  /** Forgets a plan's rates after its last variant. */
+  release({ standardId, planYear }: RatedPlan): void {
+    const key = toRateKey(standardId, planYear);
+    const left = (this.#expected.get(key) ?? 0) - 1;
+    this.#expected.set(key, left);
+    if (left === 0) this.#rates.delete(key);
   }
 
   /** Reports the rates that no plan has used. */

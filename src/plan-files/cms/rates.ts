@@ -73,7 +73,7 @@ export interface RateGroup {
 }
 
 /** By `toRateKey`. */
-export type PlanRates = ReadonlyMap<string, readonly RateGroup[]>;
+export type PlanRates = Map<string, readonly RateGroup[]>;
 
 export const toRateKey = (standardId: string, planYear: number): string => `${standardId} in ${planYear}`;
 
