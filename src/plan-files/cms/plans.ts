@@ -69,8 +69,9 @@ async function* readAttributes(
     const id = row.require('PlanId', readName);
     isComplete &&= id !== undefined;
     if (id === undefined) return;
-    const plan = readPlan(row, id);
-    const years = getOrAdd(plans, id, () => []);
+    // A copy, because a text that was cut out of a row keeps the whole row in memory: 50 MB for a year's plans.
+    const plan: CmsPlan = JSON.parse(JSON.stringify(readPlan(row, id)));
+    const years = getOrAdd(plans, plan.id, () => []);
     if (years.some(({ planYear }) => planYear === plan.planYear))
       row.unreadable('PlanId', 'is also in an earlier row, which is used');
     else years.push({ ...plan, place, benefits: [], cells: cells.splice(0) });
