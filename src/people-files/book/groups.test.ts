@@ -148,6 +148,9 @@ test('a plan off the exchange has no credit, but the alternatives do', async () 
   const [row] = await renewAll(calm, [{ income: 40_000, client: { isOffExchange: true } }]);
   expect(row.conclusion).toMatchObject({ before: 550, now: 560 });
   expect(findGroup(row)).toBe('large-saving');
+  expect(describeClient(row, '2026-11-27').text).toMatch(
+    /Moving to the Marketplace brings a credit of \$\d+/,
+  );
 });
 
 // 10.22% of $40,000 is $340.66 a month, and the lowest silver premium is $560.

@@ -56,9 +56,9 @@ export const listDoubts = ({ client, quote }: Renewed): string[] => [
 ];
 
 export function findGroup(row: Renewed): GroupName {
-  const { client, quote, request, conclusion, enrolled, declining } = row;
+  const { quote, request, conclusion, enrolled, canceled, declining } = row;
   if (enrolled !== undefined) return enrolled.missingPeople ? 'needs-checking' : 'enrolled';
-  if (client.newPolicy?.isCanceled) return 'canceled';
+  if (canceled !== undefined) return 'canceled';
   if (quote === undefined) return 'needs-checking';
   if (conclusion === undefined) return 'no-plan';
   const { kind, increase, changes } = conclusion;
@@ -119,16 +119,14 @@ function nameInsurer(rows: readonly Renewed[]) {
  * @param today such as `2026-11-27`
  */
 export function describeClient(row: Renewed, today: string): Lines {
-  const { client, enrolled } = row;
+  const { enrolled, canceled } = row;
   if (enrolled !== undefined) return describeEnrolled(enrolled);
   const advice = describeAdvice(row, today);
-  if (!client.newPolicy?.isCanceled) return advice;
-  const { title, text } = describeCanceled(client.newPolicy);
-  return { title, text: [text, advice.title, advice.text].filter(Boolean).join(' ') };
+  return canceled ? { title: describeCanceled(canceled), text: `${advice.title} ${advice.text}` } : advice;
 }
 
 function describeAdvice(row: Renewed, today: string): Lines {
-  const { client, problems, request, quote, conclusion, declining } = row;
+  const { client, problems, request, quote, conclusion, canceled, declining } = row;
   if (quote === undefined) return { title: 'Not quoted.', text: problems.join(' ') };
   const { renewal, picks = [], subsidy } = quote;
   const addCaveats = ({ title, text }: Lines, ...caveats: (string | false)[]) => ({
@@ -143,8 +141,9 @@ function describeAdvice(row: Renewed, today: string): Lines {
       .filter(Boolean)
       .join(' '),
   });
-  if (renewal === undefined || conclusion === undefined) {
-    const item = picks[0]?.item;
+  // After a cancellation, nothing renews by itself.
+  if (renewal === undefined || conclusion === undefined || (canceled && !conclusion.isAllMedicare)) {
+    const item = conclusion?.option?.item ?? renewal?.item ?? picks[0]?.item;
     if (item === undefined) return { title: 'No plan to start with.', text: 'Open their quote to see why.' };
     const isKnown = subsidy === undefined || subsidy.credit !== undefined;
     return addCaveats({

@@ -30,7 +30,5 @@ export function describeEnrolled(policy: NewPolicy): Lines {
   };
 }
 
-export const describeCanceled = (policy: NewPolicy): Lines => ({
-  title: 'Enroll them again, or find out where they went.',
-  text: `Their enrollment in ${namePolicy(policy)} was canceled.`,
-});
+export const describeCanceled = (policy: NewPolicy): string =>
+  `Their enrollment in ${namePolicy(policy)} was canceled.`;

@@ -32,6 +32,8 @@ export interface Renewed {
   readonly deadline?: Day | undefined;
   /** An active policy for the new year, with its plan's name. Such a client is not quoted. */
   readonly enrolled?: NewPolicy;
+  /** A policy for the new year that was canceled, with its plan's name. */
+  readonly canceled?: NewPolicy;
   readonly declining?: Declining | undefined;
 }
 
@@ -59,11 +61,16 @@ export async function renewBook(
   const addPlanName = createNameFinder(planYear, ask);
   const statesByPlace = new Map<string, string>();
 
+  async function renewUnlessEnrolled(client: Client): Promise<Renewed> {
+    if (client.newPolicy === undefined) return renew(client);
+    const policy = await addPlanName(client.household, client.newPolicy);
+    return policy.isCanceled
+      ? { ...(await renew(client)), canceled: policy }
+      : { client, problems: [], enrolled: policy };
+  }
+
   /** The start depends on the state and on whether the plan ends. Only a quote tells those, so a few clients take two. */
   async function renew(client: Client): Promise<Renewed> {
-    const { newPolicy } = client;
-    if (newPolicy?.isCanceled === false)
-      return { client, problems: [], enrolled: await addPlanName(client.household, newPolicy) };
     const place = toPlace(client);
     const findStart = (state: string, isPlanLost: boolean) => {
       const { reason, earliest } = findCoverageStart(state, now, client.coverageEnds);
@@ -139,7 +146,7 @@ export async function renewBook(
   const work = async () => {
     for (let run = waiting.pop(); run !== undefined; run = waiting.pop()) {
       for (const client of run) {
-        rows.push(await renew(client));
+        rows.push(await renewUnlessEnrolled(client));
         onProgress?.(rows.length);
       }
     }

@@ -95,7 +95,7 @@ export function describeRenewals({ rows, book }: Renewals): string {
   const countRows = (test: (row: Renewed) => unknown) => rows.filter(test).length;
   const parts = [
     [countRows(({ enrolled }) => enrolled), 'enrolled'],
-    [countRows(({ client }) => client.newPolicy?.isCanceled), 'with a canceled policy'],
+    [countRows(({ canceled }) => canceled), 'with a canceled policy'],
     [countRows((row) => (findIncrease(row) ?? 0) > 0), 'with a higher premium'],
     [countRows(findLostCredit), 'with a lost tax credit'],
     [countRows(({ quote }) => quote?.renewal?.hasInsurerLeft), 'whose insurer leaves'],

@@ -171,6 +171,7 @@ function describeChange(change: Change, { renewal, subsidy, assumptions }: Renew
     'different-people': 'Who is on the plan changes.',
     'turns-26': 'A child of 26 needs a policy of their own.',
     'weaker-reductions': `Cost-sharing reductions ${renewal.item?.variant === '01' ? 'end' : `drop to ${renewal.item?.variantLabel}`}.`,
+    'off-exchange': `Their plan is off the exchange. Moving to the Marketplace brings a credit of ${toDollars(subsidy?.credit)} a month${risk}.`,
     'credit-gained': `Apply for a new credit of ${toDollars(subsidy?.credit)} a month${risk}.`,
     'unused-reductions': `They qualify for ${subsidy?.silverVariantLabel}.`,
   };

@@ -76,6 +76,7 @@ export type Change =
   | 'different-people'
   | 'turns-26'
   | 'weaker-reductions'
+  | 'off-exchange'
   | 'credit-gained'
   | 'unused-reductions';
 
@@ -176,6 +177,7 @@ function listChanges({ renewal, subsidy }: RenewalQuote): Change[] {
   const rank = (variant = '') => silverVariants.indexOf(variant);
   const hasNote = (wanted: string) => notes.some(({ code }) => code === wanted);
   const dropsDrug = drugs.some(({ change }) => change === 'loses-coverage');
+  const hasCredit = (subsidy?.credit ?? 0) > 0;
   const applies: Record<Change, boolean> = {
     'needs-exemption': hasNote('needs-exemption'),
     'other-insurer': status === 'other-insurer',
@@ -184,7 +186,8 @@ function listChanges({ renewal, subsidy }: RenewalQuote): Change[] {
     'different-people': hasNote('different-people'),
     'turns-26': hasNote('turns-26'),
     'weaker-reductions': rank(has) >= 0 && rank(has) < rank(had),
-    'credit-gained': previous.subsidy?.credit === 0 && (subsidy?.credit ?? 0) > 0,
+    'off-exchange': had === '00' && hasCredit,
+    'credit-gained': had !== '00' && previous.subsidy?.credit === 0 && hasCredit,
     // Silver 73 is too close to a plain silver plan to mention.
     'unused-reductions':
       item !== undefined && toMetal(item.metalLevel ?? 'silver') !== 'silver' && rank(mayHave) >= rank('05'),

@@ -31,6 +31,11 @@ function describeChange(change: Change, { quote: { renewal, subsidy, planYear } 
       return t('You’ll pay more for care in {year}. At this income, your extra savings shrink or end.', {
         year: planYear,
       });
+    case 'off-exchange':
+      return t(
+        'Your plan is outside the Marketplace, so it gets no tax credit. With a Marketplace plan, you may get {amount} a month.',
+        { amount: toDollars(subsidy?.credit) },
+      );
     case 'credit-gained':
       return t('Update your application to get a tax credit of {amount} a month.', {
         amount: toDollars(subsidy?.credit),
@@ -64,7 +69,7 @@ const urgent = [
 
 /** Returns what must be read before the figures. */
 export function listCautions(clientCase: Case): string {
-  const { quote, conclusion } = clientCase;
+  const { quote, conclusion, declining } = clientCase;
   const { subsidy, assumptions, planYear } = quote;
   const notes = assumptions.filter(({ code }) => urgent.includes(code));
   const warnings = [say.yearWarning(planYear, toDate(clientCase.today))];
@@ -77,6 +82,17 @@ export function listCautions(clientCase: Case): string {
   const hasMedicare = conclusion !== undefined && conclusion.medicare.length > 0;
   return join(
     ...warnings,
+    clientCase.isContradicted &&
+      t(
+        'Our estimate differs from what you pay now. Confirm your income and household with us before you rely on these prices.',
+      ),
+    clientCase.hasIchra &&
+      t('These prices are before your employer’s ICHRA allowance, and without a tax credit.'),
+    declining &&
+      t(
+        'If the ICHRA is not affordable for you, you can decline it and get a tax credit of {amount} a month.',
+        { amount: toDollars(declining.credit) },
+      ),
     hasMedicare && describeMedicare(conclusion, clientCase),
     hasMedicare &&
       t('The tax credit usually ends when Medicare can start, and signing up late can cost a penalty.'),

@@ -138,10 +138,10 @@ function describeThisYear({ client, conclusion }: Renewed): string {
   return premium === undefined ? 'Unknown' : toDollars(premium);
 }
 
-function describeNextYear({ client, conclusion, enrolled }: Renewed): string {
+function describeNextYear({ conclusion, enrolled, canceled }: Renewed): string {
   if (enrolled !== undefined)
     return enrolled.netPremium === undefined ? 'Enrolled' : toDollars(enrolled.netPremium);
-  if (client.newPolicy?.isCanceled) return 'Canceled';
+  if (canceled !== undefined) return 'Canceled';
   if (conclusion === undefined) return '–';
   if (conclusion.isAllMedicare) return 'Medicare';
   if (conclusion.mustChoose) return 'Plan ends';

@@ -8,7 +8,7 @@ import { changeClient, importBook } from '../clients/changes.ts';
 import { toClient } from '../clients/household.ts';
 import { parseList, startList, writeList } from '../clients/list.ts';
 import { listAssumptions, listCautions } from './cautions.ts';
-import { listPlans, openLetter } from './letter.ts';
+import { listPlans, openLetter, toCase } from './letter.ts';
 import { describeNextStep } from './next-step.ts';
 
 const [today, now] = ['2026-11-27', new Date(2026, 10, 27)];
@@ -21,8 +21,8 @@ const ask = async ({ zipCode, ...request }) =>
 
 const read = (lines, corrections) => readBook(new File([lines.join('\n')], 'b.csv'), 2027, corrections);
 
-function writeLetter({ request, quote, conclusion }) {
-  const letter = { request, quote, conclusion, names: [], today };
+function writeLetter(row) {
+  const letter = toCase(row, today);
   const parts = [openLetter(letter), describeNextStep(letter, { agent: '', phone: '' })];
   return [
     ...parts.flatMap(Object.values),
@@ -107,7 +107,7 @@ test('a cancellation reopens a client who was done, but only once', async () => 
 
 test.each([
   [570, /from \$570 to \$560/],
-  [100, /^(?!.*\$550)/],
+  [100, /^(?!.*\$550).*Our estimate differs from what you pay now/],
 ])(
   'a letter follows an export that says the client pays $%d, not the calculated $550',
   async (amount, text) => {
@@ -118,3 +118,21 @@ test.each([
     expect(writeLetter(rows[0])).toMatch(text);
   },
 );
+
+test.each([
+  ['On Exchange', 'No', /outside the Marketplace.* you may get \$\d+ a month/],
+  ['ICHRA', 'Yes', /before your employer’s ICHRA allowance.* decline it and get a tax credit of \$\d+/],
+])('a letter says what %s of %s costs in credit', async (header, cell, text) => {
+  const { rows } = await take([`Client,Age,ZIP,Income,Plan,${header}`, `Al,40,77004,40000,${a},${cell}`]);
+  expect(writeLetter(rows[0])).toMatch(text);
+});
+
+test('a letter does not promise a renewal after a cancellation', async () => {
+  const { rows } = await take([
+    'Client,DOB,ZIP,Income,Plan,Plan Year,Status',
+    `Al Ash,6/1/1986,77004,200000,${a},2026,Active`,
+    `Al Ash,6/1/1986,77004,200000,${a},2027,Cancelled`,
+  ]);
+  expect(writeLetter(rows[0])).toStartWith('Your 2027 enrollment was canceled.');
+  expect(writeLetter(rows[0])).not.toContain('renews');
+});

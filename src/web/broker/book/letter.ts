@@ -1,6 +1,7 @@
 /** What a proposal tells a client first, in the language of the page. The amounts are those of the renewal's conclusion. */
 
 import { toLongDay } from '../../../lib/days.ts';
+import type { Renewed } from '../../../people-files/book/renew-book.ts';
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import { splitName } from '../../../plan/plan-name.ts';
 import type { Conclusion } from '../../../plan/renewal/conclusion.ts';
@@ -10,6 +11,7 @@ import { findQuoteSwitching, losesPlan, type Switching } from '../../../plan/ren
 import type { Quote, QuoteItem, QuoteRequest, Renewal } from '../../../plan/types.ts';
 import { say, type Text, t } from '../../messages/language.ts';
 import { describePremium, describeSaving, describeStaying, nameOption, ruleTexts } from '../../ui/advice.ts';
+import { listContradictions } from './work.ts';
 
 /** A client with a quote. */
 export interface Case {
@@ -23,6 +25,30 @@ export interface Case {
   readonly today: string;
   /** The last day of other coverage. */
   readonly coverageEnds?: string | undefined;
+  /** Whether their policy for the new year was canceled, so that nothing renews by itself. */
+  readonly isCanceled?: boolean;
+  /** Whether the export has a premium or a credit that is far from the calculated one. */
+  readonly isContradicted?: boolean;
+  readonly hasIchra?: boolean;
+  readonly declining?: Renewed['declining'];
+}
+
+/** Returns undefined for a client without a quote. */
+export function toCase(row: Renewed, today: string): Case | undefined {
+  const { client, request, quote, conclusion, canceled, declining } = row;
+  if (request === undefined || quote === undefined) return undefined;
+  return {
+    request,
+    quote,
+    conclusion,
+    names: client.members.map(({ name }) => name),
+    today,
+    coverageEnds: client.coverageEnds,
+    isCanceled: canceled !== undefined,
+    isContradicted: listContradictions(row).length > 0,
+    hasIchra: client.ichra !== undefined && !quote.subsidy?.credit,
+    declining,
+  };
 }
 
 export type Sentence = string | false | undefined;
@@ -55,7 +81,7 @@ export interface Shown {
 const maxPlans = 3;
 
 /** Returns the successor, the plan that the conclusion is about, and one from another insurer. */
-export function listPlans({ quote: { renewal, picks = [] }, conclusion }: Case): Shown[] {
+export function listPlans({ quote: { renewal, picks = [] }, conclusion, isCanceled }: Case): Shown[] {
   if (renewal === undefined || conclusion === undefined)
     return picks.map(({ item, lowest }) => ({
       item,
@@ -69,7 +95,9 @@ export function listPlans({ quote: { renewal, picks = [] }, conclusion }: Case):
   const [first] = conclusion.options;
   const rank = (option: Option) => (option === first ? 0 : option.item.issuer === first?.item.issuer ? 2 : 1);
   return [
-    ...(renewal.item ? [{ item: renewal.item, tag: t('If you do nothing'), isOwn: true }] : []),
+    ...(renewal.item
+      ? [{ item: renewal.item, tag: t(isCanceled ? 'Your current plan' : 'If you do nothing'), isOwn: true }]
+      : []),
     ...conclusion.options
       .toSorted((a, b) => rank(a) - rank(b))
       .map((option) => ({ item: option.item, tag: nameOption(option) })),
@@ -168,6 +196,14 @@ function describeOpening(
 export function openLetter(clientCase: Case): { title: string; lead: string } {
   const { quote, conclusion } = clientCase;
   const { renewal, subsidy, picks: [pick] = [], planYear: year } = quote;
+  if (clientCase.isCanceled && !conclusion?.isAllMedicare)
+    return {
+      title: t('Your {year} enrollment was canceled.', { year }),
+      lead: join(
+        t('Unless you have other coverage, you need to enroll again.'),
+        conclusion && describeOption({ ...conclusion, saving: undefined }),
+      ),
+    };
   if (conclusion !== undefined && renewal !== undefined)
     return describeOpening(conclusion, renewal, clientCase);
   const credit = subsidy && say.subsidy(subsidy);

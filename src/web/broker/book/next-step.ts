@@ -21,7 +21,7 @@ function askToCall({ agent, phone }: Contact, day: string | undefined): string {
     : t('Next step: {call} by {day}.', { call, day: toDayName(day) });
 }
 
-function describeTiming({ status }: Switching, { quote, today }: Case): string | undefined {
+function describeTiming({ status }: Switching, { quote, today, isCanceled }: Case): string | undefined {
   const site = findExchange(quote).name;
   switch (status) {
     case 'in-time':
@@ -31,7 +31,7 @@ function describeTiming({ status }: Switching, { quote, today }: Case): string |
     case 'after-loss':
       return t('Your plan ended December 31. Check whether {site} picked a new one for you.', { site });
     case 'late':
-      return quote.renewal
+      return quote.renewal && !isCanceled
         ? t('A new plan cannot start in January, so keep paying for yours until it does.')
         : t('It is too late for coverage in January.');
     case 'over':
@@ -44,6 +44,7 @@ export function describeNextStep(clientCase: Case, contact: Contact) {
   const { quote, conclusion } = clientCase;
   const renews =
     conclusion?.now !== undefined &&
+    !clientCase.isCanceled &&
     !quote.renewal?.hasInsurerLeft &&
     t('If you do nothing, your plan renews at {amount} a month.', { amount: toDollars(conclusion.now) });
   if (conclusion?.isAllMedicare)

@@ -19,7 +19,7 @@ import { NextStep, Paper } from '../../ui/print/paper.tsx';
 import { findContact } from '../clients/household.ts';
 import { Benefits } from './benefits.tsx';
 import { listAssumptions, listCautions } from './cautions.ts';
-import { type Case, isBeforeCredit, listPlans, openLetter, type Shown } from './letter.ts';
+import { type Case, isBeforeCredit, listPlans, openLetter, type Shown, toCase } from './letter.ts';
 import { describeNextStep } from './next-step.ts';
 import type { Entry } from './use-renewals.ts';
 
@@ -41,19 +41,12 @@ export function Proposals({
       {(all) =>
         entries.map((entry, at) => {
           const words = all.find(({ language }) => language === findLanguage(entry));
-          const { request, quote, client, conclusion } = entry.row;
-          const names = client.members.map(({ name }) => name);
+          const clientCase = toCase(entry.row, today);
           return (
             words &&
-            request &&
-            quote && (
+            clientCase && (
               <InLanguage key={entry.client.key} words={words}>
-                <Proposal
-                  of={{ request, quote, conclusion, names, today, coverageEnds: client.coverageEnds }}
-                  name={client.name}
-                  agency={agency}
-                  isPrintOnly={at > 0}
-                />
+                <Proposal of={clientCase} name={entry.row.client.name} agency={agency} isPrintOnly={at > 0} />
               </InLanguage>
             )
           );

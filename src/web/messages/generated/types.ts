@@ -769,6 +769,12 @@ export interface Texts {
   "We have no {year} plan to show you yet.": { year: string | number };
   "You can be covered for {amount} a month.": { amount: string | number };
   "That is the premium of {plan}.": { plan: string | number };
+  "Your plan is outside the Marketplace, so it gets no tax credit. With a Marketplace plan, you may get {amount} a month.": { amount: string | number };
+  "Your {year} enrollment was canceled.": { year: string | number };
+  "Unless you have other coverage, you need to enroll again.": {  };
+  "Our estimate differs from what you pay now. Confirm your income and household with us before you rely on these prices.": {  };
+  "These prices are before your employer’s ICHRA allowance, and without a tax credit.": {  };
+  "If the ICHRA is not affordable for you, you can decline it and get a tax credit of {amount} a month.": { amount: string | number };
   "Update your application to get a tax credit of {amount} a month.": { amount: string | number };
   "You may qualify for extra savings, but only in a Silver plan.": {  };
   "The tax credit usually ends when Medicare can start, and signing up late can cost a penalty.": {  };

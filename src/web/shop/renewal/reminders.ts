@@ -52,6 +52,11 @@ function describeChange(change: Change, { quote }: Renewing): string | undefined
       return t('You’ll pay more for care in {year}. At this income, your extra savings shrink or end.', {
         year,
       });
+    case 'off-exchange':
+      return t(
+        'Your plan is outside the Marketplace, so it gets no tax credit. With a Marketplace plan, you may get {amount} a month.',
+        { amount: toDollars(subsidy?.credit) },
+      );
     case 'credit-gained':
       return t(
         'You may now qualify for a tax credit. These prices include up to {amount} a month, but you must apply for it.',
