@@ -255,6 +255,29 @@ test('a copy shows what it would change before it does', async () => {
   expect(await readStored('localStorage')).toContain('laptop');
 });
 
+test('in December, enrolled clients are done, and each group has its deadline', async () => {
+  await browser.context.clock.setFixedTime(new Date(2026, 11, 27, 12));
+  await press('Update the list');
+  await choose([
+    'Client,ZIP,Income,Age,Current plan,Effective date,Status,Net premium,Citizenship',
+    'Ed Stated,77004,45000,30,98101TX0010003,1/1/2027,Active,46,',
+    'Flo Lapsed,77004,45000,41,98101TX0010003,1/1/2027,Cancelled,,',
+    'Gus Leaving,77009,45000,50,98103TX0010009,1/1/2026,Active,,Asylee',
+  ]);
+  await press('Apply the update');
+  await press('Keep them');
+  await expectShown(
+    '1 client has enrolled. The first deadline is December 31',
+    /Policy canceled.*Deadline: January 15.*Insurer leaving.*Deadline: December 31/,
+  );
+  expect(await readStored('[localStorage, sessionStorage]')).not.toContain('Asylee');
+  await link('Enrolled 1').click();
+  await expectShown(/Ed Stated.*Enrolled in .*\$46 a month/);
+  expect(await page.getByLabel('Ed Stated is done').isChecked()).toBe(true);
+  await expectGoodView(page);
+  await link('All clients').click();
+});
+
 test('the workbook has the broker’s notes', async () => {
   const [file] = await Promise.all([page.waitForEvent('download'), press('Download (.xlsx)')]);
   const [renewals] = await openTables(Bun.file(await file.path()));

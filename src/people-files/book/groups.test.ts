@@ -117,6 +117,11 @@ test.each([
     [{ people: [{ age: 65 }], client: { members: [{ birthDate: '1961-12-10' }] } }],
     'Deadline: March 31.',
   ],
+  [
+    calm,
+    [{ people: [{ age: 64 }], client: { members: [{ birthDate: '1962-01-20' }] } }],
+    'Deadline: December 31.',
+  ],
   [calm, [{}], ''],
 ])('each group has its own deadline (%#)', async (plans, clients, due) => {
   const rows = await renewAll(plans, clients, { now: new Date(2026, 11, 27) });

@@ -2,7 +2,7 @@
 
 import { findToday } from '../../lib/days.ts';
 import { inGroups } from '../../lib/groups.ts';
-import { findCoverageStart } from '../../plan/enrollment/coverage-start.ts';
+import { addDays, findCoverageStart } from '../../plan/enrollment/coverage-start.ts';
 import type { Day } from '../../plan/enrollment/periods.ts';
 import { parseObjectId, splitVariant, toObjectId, toShownId } from '../../plan/id.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
@@ -163,7 +163,10 @@ function findDeadline(
 ): Day | undefined {
   if (quote === undefined) return undefined;
   if (conclusion?.isAllMedicare) {
-    const days = conclusion.medicare.flatMap(({ dates }) => dates?.signUpTo ?? []);
+    // Medicare starts on time only for someone who signs up before that month.
+    const days = conclusion.medicare.flatMap(({ dates }) =>
+      dates ? [addDays(dates.start, -1), dates.signUpTo] : [],
+    );
     return days.sort().find((day) => day >= findToday(now));
   }
   const { reason, deadline } = findCoverageStart(quote.state, now, client.coverageEnds);

@@ -25,7 +25,7 @@ export interface Loss {
 const specialEnrollmentDays = 60;
 
 const toDay = (time: number): Day => new Date(time).toISOString().slice(0, 10);
-const addDays = (day: Day, days: number): Day => toDay(Date.parse(day) + days * 86_400_000);
+export const addDays = (day: Day, days: number): Day => toDay(Date.parse(day) + days * 86_400_000);
 const toNextMonth = (day: Day): Day => toDay(Date.UTC(Number(day.slice(0, 4)), Number(day.slice(5, 7))));
 
 /** @param lastCoveredDay of other coverage that the household loses or has lost */
