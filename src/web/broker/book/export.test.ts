@@ -85,8 +85,8 @@ test('a couple on two plans shares one credit', async () => {
 
 test('a client whose row is now for the new year stays in the list', async () => {
   const toLines = (year) => [
-    'Client,DOB,ZIP,Income,Plan,Plan Year',
-    `Al Ash,6/1/1986,77004,40000,${a},${year}`,
+    'Client,DOB,ZIP,Income,Plan,Plan Year,Status',
+    `Al Ash,6/1/1986,77004,40000,${a},${year},Active`,
   ];
   const { list } = importBook(startList(now), await read(toLines(2026)), today);
   const { added, missing, changed } = importBook(list, await read(toLines(2027)), today);

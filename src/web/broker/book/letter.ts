@@ -96,7 +96,13 @@ export function listPlans({ quote: { renewal, picks = [] }, conclusion, isCancel
   const rank = (option: Option) => (option === first ? 0 : option.item.issuer === first?.item.issuer ? 2 : 1);
   return [
     ...(renewal.item
-      ? [{ item: renewal.item, tag: t(isCanceled ? 'Your current plan' : 'If you do nothing'), isOwn: true }]
+      ? [
+          {
+            item: renewal.item,
+            tag: t(isCanceled ? 'Your current plan' : 'If you do nothing'),
+            isOwn: !isCanceled,
+          },
+        ]
       : []),
     ...conclusion.options
       .toSorted((a, b) => rank(a) - rank(b))

@@ -123,7 +123,7 @@ export function WorkList(props: Props) {
             })}
       >
         <div class="row screen">
-          {work.value && (
+          {work.value && chosen?.name !== 'enrolled' && (
             <Link class="button" to={{ client: 'all' }}>
               <Icon of="print" /> {chosen ? 'Print these proposals' : 'Print all proposals'}
             </Link>

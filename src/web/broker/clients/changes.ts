@@ -100,7 +100,7 @@ function updateList(
   };
 }
 
-/** Takes in an export. It removes nobody, and keeps what is done, the broker's notes, and their changes. */
+/** Takes in an export. It removes nobody, and keeps the broker's work. Only a canceled policy reopens a client. */
 export function importBook(list: ClientList, book: Book, today: string): Update {
   const arriving = book.clients.map((client) => ({
     key: 0,
@@ -113,7 +113,9 @@ export function importBook(list: ClientList, book: Book, today: string): Update 
   const start = { ...list, planYear: book.planYear, importedOn: today, remarks, clients };
   const update = updateList(start, arriving, (old, found) => {
     const listed = found.listed && { ...found.listed, revision: (old.listed?.revision ?? 0) + 1 };
-    return { client: { ...old, name: found.name, listed, saved: rebase(old, listed), isMissing: undefined } };
+    const client = { ...old, name: found.name, listed, saved: rebase(old, listed), isMissing: undefined };
+    const wasCanceled = listed?.newPolicy?.isCanceled && !old.listed?.newPolicy?.isCanceled;
+    return { client: wasCanceled ? { ...client, doneFor: undefined } : client };
   });
   return { ...update, missing: update.list.clients.filter(({ isMissing }) => isMissing) };
 }
