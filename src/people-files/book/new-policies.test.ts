@@ -105,3 +105,15 @@ test('a spouse who has enrolled in another plan still shares the credit', async 
   expect(clients[0].newPolicy).toBeUndefined();
   expect(clients[0].household.people[1]).toEqual({ age: 38, needsCoverage: false, hasOtherPlan: true });
 });
+
+test.each([
+  ['Active,Gold Saver,$46', { isCanceled: false, planId: 'Gold Saver', netPremium: 46 }, 0],
+  ['Passive,Gold Saver,$46', undefined, 1],
+  ['Active,,', undefined, 0],
+])('a renewal in the current policy’s row: %s', async (cells, newPolicy, remarks) => {
+  const { clients } = await read(
+    'Client,DOB,ZIP,Income,Plan,Renewal enrollment type,Renewal plan,Renewal premium amount',
+    `${al},${a},${cells}`,
+  );
+  expect([clients[0].newPolicy, clients[0].remarks.length]).toEqual([newPolicy, remarks]);
+});

@@ -14,6 +14,7 @@ import { readCredit, readStanding } from './credit-cells.ts';
 import type { CurrentRows } from './current-rows.ts';
 import { incomeColumns, readIncome } from './income.ts';
 import { findPlanText, listCells } from './policy-cells.ts';
+import { readRenewal } from './renewal-cells.ts';
 import { readStated } from './stated.ts';
 import type { Policies, Policy } from './tax-households.ts';
 import { listUnreadablePeople } from './unreadable-people.ts';
@@ -45,8 +46,10 @@ export function readPolicies(family: Family, remarks: CurrentRows['remarks']): P
       rows,
       people.filter(({ row }) => rows.includes(row)),
     );
+    const renewal = readRenewal(rows[0]);
     const client = {
       ...contact,
+      ...renewal,
       ...credit,
       name: (rows[0] !== family.row && rows[0].dependentName) || name || household.name,
       phone: phone || household.phone,
@@ -54,7 +57,7 @@ export function readPolicies(family: Family, remarks: CurrentRows['remarks']): P
       planId: readPlan(rows),
       insurer: insurer?.text ?? '',
       stated: readStated(rows),
-      remarks: [...new Set(rows.flatMap((row) => remarks.get(row) ?? [])), ...doubts],
+      remarks: [...new Set(rows.flatMap((row) => remarks.get(row) ?? [])), ...doubts, ...renewal.remarks],
     };
     return { client, rows, home, people: own };
   };

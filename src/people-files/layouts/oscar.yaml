@@ -23,6 +23,9 @@ columns:
   Coverage start date: plan year
   Coverage end date: end date
   Policy status: status
+  Renewal enrollment type: renewal enrollment type
+  Renewal plan: renewal plan
+  Renewal premium amount: renewal premium amount
 values:
   Policy status:
     # The client has enrolled, but a premium is due.
@@ -32,9 +35,6 @@ values:
 unused:
   - Account creation status
   - Enrollment type
-  - Renewal enrollment type
-  - Renewal plan
-  - Renewal premium amount
   - Renewal APTC subsidy
   - Renewal date
   - Estimated FPL

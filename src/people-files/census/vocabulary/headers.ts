@@ -219,6 +219,11 @@ export const meanings = {
     for: book,
     reads: 'each',
   },
+  /** `Active` if the client has chosen the plan in the next column. */
+  renewalType: { label: 'renewal enrollment type', headers: '', for: book, reads: 'first' },
+  renewalPlan: { label: 'renewal plan', headers: 'renewal plan name/id', for: book, reads: 'first' },
+  /** After the tax credit. */
+  renewalPremium: { label: 'renewal premium amount', headers: '', for: book, reads: 'first' },
   exchange: {
     label: 'on exchange',
     headers: `[is] [on] [or] [off] exchange/marketplace [plan/policy/status/type/indicator/flag/yn],
