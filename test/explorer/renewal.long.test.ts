@@ -56,7 +56,7 @@ test('a few steps lead from a household to its renewal and a proposal on one pag
   await page.getByLabel('Your age').fill('52');
   await page.getByLabel('Household income').pressSequentially('28,000\n');
 
-  await page.getByRole('heading', { level: 1, name: /^Switching saves about \$[\d,]+ a year\.$/ }).waitFor();
+  await page.getByRole('heading', { level: 1, name: /^Switching saves you \$\d+ a month\.$/ }).waitFor();
   const rows = await card.locator('.offer').allInnerTexts();
   expect(rows[0]).toMatch(/^If you switch: similar plan\s+Bayou Lantern Silver/);
   expect(rows[1]).toMatch(/^If you do nothing\s+Tin Windmill Silver/);

@@ -39,7 +39,7 @@ await browser.context.clock.setFixedTime(new Date(2026, 10, 27, 12));
 const markup = '<img src=x>Zed';
 const header = 'Client,Phone,Language,SSN,ZIP,Income,Dates of birth,Current plan,Notes';
 const rows = [
-  `${markup},7135550101,English,111-22-3333,77004,45000,3/4/1974,98101TX0010004,<b>Evenings</b>`,
+  `${markup},7135550101,English,111-22-3333,77004,45000,3/4/1974,98101TX0010002,<b>Evenings</b>`,
   'Gala Sampleton,7135550102,Spanish,111-22-3334,77009,250000,"5/6/1963, 7/8/1962, 1/2/2002, 1/2/2003, 1/2/2004, 1/2/2005",98103TX0010009,',
   'Tomás Muestra,7135550103,Spanish,111-22-3335,77036,30000,1/20/1962,98101TX0010003,',
   'Bo Broken,7135550104,English,111-22-3336,77081,52000,x,98101TX0010003,',
@@ -125,7 +125,7 @@ test('a search finds a client by phone, whose proposal has the figures of their 
     zipCode: '77004',
     income: 45_000,
     people: [{ age: 52 }],
-    currentPlan: `${org}:98101TX0010004:2026`,
+    currentPlan: `${org}:98101TX0010002:2026`,
   });
   const [before, now] = [renewal.previous, renewal].map(({ netPremium }) => `$${Math.round(netPremium)}`);
   await expectShown(`from ${before} to ${now} a month`, `coverage for ${markup}`);

@@ -124,7 +124,7 @@ const namePeriod = ({ months }: QuoteItem): string =>
 
 function describeSaving({ saving, option }: Conclusion): string | undefined {
   if (saving === undefined || option === undefined) return undefined;
-  if (saving.kind === 'drug') return 'The plan does not cover a costly drug of theirs.';
+  if (saving.kind === 'drug') return 'Their plan does not cover a costly drug.';
   const switching = option.isOtherLevel ? `Switching to ${nameLevel(option.item)}` : 'Switching';
   return saving.kind === 'premium'
     ? `${switching} saves ${toDollars(saving.amount)} a month.`
@@ -166,8 +166,8 @@ function describeChange(change: Change, { renewal, subsidy, assumptions }: Renew
   const texts: Record<Change, string> = {
     'needs-exemption': 'Their catastrophic plan needs a new hardship or affordability exemption.',
     'other-insurer': `Doing nothing moves them to ${renewal.issuer ?? 'another insurer'}.`,
-    'drug-dropped': 'The plan stops covering one of their drugs.',
-    'costly-drug': 'The plan does not cover a costly drug of theirs.',
+    'drug-dropped': 'Their plan stops covering one of their drugs.',
+    'costly-drug': 'Their plan does not cover a costly drug.',
     'different-people': 'Who is on the plan changes.',
     'turns-26': 'A child of 26 needs a policy of their own.',
     'weaker-reductions': `Cost-sharing reductions ${renewal.item?.variant === '01' ? 'end' : `drop to ${renewal.item?.variantLabel}`}.`,
