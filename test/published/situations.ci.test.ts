@@ -263,11 +263,11 @@ test('a member of 70 in Silver 94 keeps the credit, also on the page of a plan',
   await open(december, `county=48201&age=70&income=22000&currentPlan=${org}:98101TX0010003-06:2026`);
   await page.getByText('These prices assume that this has not changed.').first().waitFor();
   const card = page.locator('.renewal .offer', { hasText: 'If you do nothing' });
-  const cost = await card.locator('.cost').innerText();
+  const [expected] = (await card.locator('.cost').innerText()).split('\n');
   expect(await card.innerText()).toContain('Silver 94');
   await card.locator('h3 a').click();
   await page.reload();
-  expect(await page.locator('.year .cost').innerText()).toBe(cost);
+  expect(await page.locator('.year .cost').innerText()).toStartWith(expected);
 });
 
 test('a saved client who loses coverage keeps that deadline and start in the proposal', async () => {

@@ -165,7 +165,7 @@ function describeOpening(
     (before !== undefined && t('You pay {amount} a month now.', { amount: toDollars(before) }));
   const [offer, saving] = [describeOption(conclusion), describeSaving(conclusion, findTiming(clientCase))];
   const ends = t('Your plan ends December 31.');
-  const choice = join(losesPlan(renewal) && ends, premium, offer, saving);
+  const choice = join(losesPlan(renewal) && ends, premium, saving, offer);
   switch (kind) {
     case 'program':
       return { title: t('A public program probably covers you.'), lead: choice };
