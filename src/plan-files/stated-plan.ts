@@ -49,9 +49,13 @@ export interface MergedPlan {
 }
 
 /** Returns the plan that files state: alone, or on top of a stored one. Implausible values count as unreadable. */
-export function mergeStated(stated: StatedPlan, stored?: Plan, given: Partial<MergeRules> = {}): MergedPlan {
-  const { isWhole = false, isConfirmed = false } = given;
-  const rules = { isWhole, isConfirmed, removesMissing: isWhole || given.removesMissing === true };
+export function mergeStated(
+  stated: StatedPlan,
+  stored?: Plan,
+  options: Partial<MergeRules> = {},
+): MergedPlan {
+  const { isWhole = false, isConfirmed = false } = options;
+  const rules = { isWhole, isConfirmed, removesMissing: isWhole || options.removesMissing === true };
   const values = stated.values?.(stored);
   const cells = [...(values?.cells ?? [])];
   const { plan, missing } =

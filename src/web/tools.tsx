@@ -1,7 +1,7 @@
 /** The views for professionals and staff. They are a script of their own, which shoppers never load. */
 
 import { Files } from './admin/files/files.tsx';
-import { Operate } from './admin/operations/operate.tsx';
+import { OperationsView } from './admin/operations/view.tsx';
 import search from './admin/search/search.css' with { type: 'text' };
 import { SearchView } from './admin/search/view.tsx';
 import { SheetView } from './admin/sheet/view.tsx';
@@ -38,5 +38,5 @@ export const components: Components<'tools'> = {
   census: CensusView,
   position: PositionView,
   files: Files,
-  follow: Operate,
+  follow: OperationsView,
 };

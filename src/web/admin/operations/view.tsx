@@ -5,7 +5,7 @@ import { Link, Loaded, toTime, useTitle } from '../../ui/parts.tsx';
 const refreshMs = 2_000;
 
 /** Shows operators what is waiting to be indexed, and why. Needs the scope `plans:admin`. */
-export function Operate() {
+export function OperationsView() {
   useTitle('Operations');
   const pipeline = useLoaded((signal) => take(client.GET('/v1/pipeline', { signal })), '', refreshMs);
   return (
