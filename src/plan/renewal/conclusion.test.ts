@@ -93,11 +93,25 @@ test.each([
   expect([found.kind, found.cheaper?.drawback]).toEqual(['stay', 'risk']);
 });
 
-test('the best choice is among the alternatives, although it wins no other rule', () => {
+test('the best choice is among the three alternatives, if need be in place of the pick', () => {
+  const silver = (name, rate) => plan(name, rate, limits(2000, 5000));
   const bronze = (name, rate, most) => plan(name, rate, { metalLevel: 'Bronze', ...limits(3000, most) });
-  const now = [plan('A1', 600, limits(2000, 5000)), bronze('B1', 300, 10_000), bronze('C1', 450, 5500)];
-  const { option } = tell([...now, bronze('D1', 420, 10_000)]);
-  expect([option.item.planName, option.rules]).toEqual(['C1', []]);
+  const now = [
+    silver('A1', 600),
+    silver('A2', 578),
+    silver('B1', 575),
+    bronze('C1', 450, 5500),
+    bronze('D1', 300, 10_000),
+  ];
+  const { quote, option } = tell(now);
+  expect(listed(quote)).toEqual([['B1', 'similar'], ['C1'], ['A2', 'similarOfSameInsurer']]);
+  expect(option.item.planName).toBe('C1');
+});
+
+test('a plan whose worst case is unknown does not beat one that has it', () => {
+  const other = plan('B1', 300, { planCostShares: { deductible: 2000, outOfPocketLimit: 9000 } });
+  const { kind, cheaper } = tell([own, other], { people: [{ age: 40 }, { age: 40 }] });
+  expect([kind, cheaper.drawback]).toEqual(['stay', 'unknown']);
 });
 
 test('among plans that cost about the same, the best choice keeps the insurer', () => {
