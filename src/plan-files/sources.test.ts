@@ -77,7 +77,7 @@ test('files whose plans are not stored do not lend them their date', async () =>
 
 test('an interrupted import leaves no source', async () => {
   const store = await open();
-  await store.import({ ...writeMarket(raised), ...landscape }, { maxWrites: 1, removesMissing: true });
+  await store.import({ ...writeMarket(raised), ...landscape }, { maxWrites: 1 });
   expect(findSource(store)).toBeUndefined();
 });
 

@@ -108,7 +108,10 @@ export class MarketChange {
   /** Takes what is declared about each version. */
   measure(before: MarketDeclaration, after: MarketDeclaration): Measures {
     const cards = this.#cards;
-    const counties = listCounties(cards.before.cards.flatMap(({ rates }) => rates));
+    const counties = new Set([
+      ...listCounties(cards.before.cards.flatMap(({ rates }) => rates)),
+      ...(before.sources ?? []).flatMap((each) => each.counties ?? []),
+    ]);
     return {
       insurers: [...this.#insurers.values()],
       planCount: this.#planIds.size,
@@ -126,7 +129,7 @@ export class MarketChange {
         const [old = [], now = []] = [before[name], after[name]];
         return canonical(old) === canonical(now) ? [] : { name, before: old.length, after: now.length };
       }),
-      contradicted: counties.filter(
+      contradicted: [...counties].filter(
         (county) => findCheck(before, county) === 'agrees' && findCheck(after, county) === 'differs',
       ),
       isConfirmed: (county) => findCheck(after, county) === 'agrees',

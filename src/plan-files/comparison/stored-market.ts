@@ -1,8 +1,8 @@
 /** Compares a market that CMS files list with the stored one, before anything is written. */
 import { inGroups } from '../../lib/groups.ts';
-import type { MarketDeclaration, Plan } from '../../plan/types.ts';
+import type { MarketDeclaration } from '../../plan/types.ts';
 import { type Decision, maxConcurrent } from '../decision.ts';
-import { Declarations, type MarketName, type Scope, type Sources } from '../declarations.ts';
+import { Declarations, type MarketName, type Scope } from '../declarations.ts';
 import { checkMarkets } from '../landscape/check.ts';
 import type { Landscape } from '../landscape/landscape.ts';
 import { QuotedPlans } from '../landscape/quoted-plans.ts';
@@ -25,33 +25,23 @@ export interface StoredMarket {
 export async function measureStoredMarket(market: StoredMarket): Promise<Measures> {
   const { name, objectIds, declared, landscapes } = market;
   const change = new MarketChange(name);
-  const quoted = { before: new QuotedPlans(), after: new QuotedPlans() };
+  const quoted = new QuotedPlans();
   for (const group of inGroups(market.deciders, maxConcurrent)) {
     for (const decision of await Promise.all(group.map((decide) => decide()))) {
       if (decision === undefined) continue;
       const { kind, objectId, plan, former } = decision;
       const before = former ?? (objectIds.has(objectId) ? plan : undefined);
-      const after: Plan | undefined = kind === 'deleted' ? undefined : (plan ?? former);
+      const after = kind === 'deleted' ? undefined : (plan ?? former);
       change.add(before, after);
-      if (landscapes.length === 0) continue;
-      if (before !== undefined) quoted.before.add(before);
-      if (after !== undefined) quoted.after.add(after);
+      if (after !== undefined && landscapes.length > 0) quoted.add(after);
     }
   }
-  // The stored plans are checked anew, because an edit that differs from the landscape file is not the files' fault.
-  const check = (plans: QuotedPlans): Sources => {
-    const [comparison] = checkMarkets([{ name, quoted: plans }], landscapes, false).comparisons;
-    return (['differs', 'agrees'] as const).map((landscape) => ({
-      source: { landscape },
-      counties: comparison?.listCounties(landscape) ?? [],
-    }));
-  };
   const declarations = new Declarations(market.scope);
   for (const fact of market.facts) declarations.addFact(name.org, fact);
   const next = { ...declared };
   for (const { body } of declarations.list()) Object.assign(next, body);
-  return change.measure(
-    { ...declared, sources: check(quoted.before) },
-    { ...next, sources: check(quoted.after) },
-  );
+  // The landscape file only confirms amounts here. An import reports its differences after it has stored the plans.
+  const [comparison] = checkMarkets([{ name, quoted }], landscapes, false).comparisons;
+  const counties = comparison?.listCounties('agrees') ?? [];
+  return change.measure(declared, { ...next, sources: [{ source: { landscape: 'agrees' }, counties }] });
 }
