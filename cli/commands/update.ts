@@ -59,7 +59,7 @@ export const update = defineCommand(
       values,
       confirmValues: values['confirm-values'],
       ratingAreas,
-      verbose: values.verbose,
+      verbose: values.verbose || values['list-outliers'],
       publishing,
       signal,
     });
