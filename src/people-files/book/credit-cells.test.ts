@@ -28,6 +28,8 @@ test.each([
   ['Immigration Status', 'Green card pending', 'keeps, in doubt'],
   ['Immigration Status', 'Cuban parolee', 'keeps, in doubt'],
   ['Citizenship', 'Non-citizen', 'keeps, in doubt'],
+  ['Citizenship', 'Mexican citizen', 'keeps, in doubt'],
+  ['Citizenship', 'Citizen of the United States', 'keeps'],
   ['Citizenship', 'Mexico', 'keeps, in doubt'],
   ['US Citizen', 'Yes', 'keeps'],
   ['US Citizen', 'No', 'keeps, in doubt'],

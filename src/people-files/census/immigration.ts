@@ -49,10 +49,19 @@ function readStatus(text: string): Eligibility {
 export const readEligibility = (text: string): Eligibility | undefined =>
   eligibilities.find((each) => each.toLowerCase() === text.toLowerCase());
 
+/** What may stand next to `citizen`. Any other word may be another country. */
+const citizens = toTopic('citizen, ciudadan*');
+const domestic =
+  toTopic(`us, usa, usc, u s [a], united states, america*, estadounidense, naturaliz*, derived, national,
+  native, born, birth, yes, verified, by, of, or, the, in`);
+const mayBeForeign = (text: string): boolean =>
+  citizens.isIn(text) && domestic.removeFrom(citizens.removeFrom(text)) !== '';
+
 /** Returns what is kept of a cell. A yes or no answers the header, such as `US citizen` or `APTC eligible`. */
 export function toEligibility(text: string, header: string): Eligibility | '' {
   if (text === '' || saysNothing(text)) return '';
   const [answer, question] = [readYesNo(text), toHeaderWords(header).replace('citizenship', 'citizen')];
+  if (mayBeForeign(text)) return 'Unclear';
   if (answer === undefined)
     return /^ineligible$/i.test(text) ? 'Not eligible' : (readEligibility(text) ?? readStatus(text));
   if (credits.isIn(question)) return answer ? 'Eligible' : 'Not eligible';
@@ -63,7 +72,7 @@ export function toEligibility(text: string, header: string): Eligibility | '' {
 
 /** Only words that can be nothing else. `Visa` may be a card, and `Citizen` is a last name. */
 const mention =
-  /\b(?:tps|daca|lpr|vawa|h-?[12][ab]|asyl(?:um|ees?)|asilad[oa]s?|refugees?|refugiad[oa]s?|parolees?|(?:un|in)document(?:ed|ad[oa]s?)|green ?card|work permit|temporary protected status|humanitarian parole|permanent resident|(?:non-?|u\.?s\.? |naturalized )citizen|(?:student|work|tourist|[a-z]-?\d?) visa)\b/gi;
+  /\b(?:tps|daca|lpr|vawa|h-?[12][ab]|asyl(?:um|ees?)|asilad[oa]s?|refugees?|refugiad[oa]s?|parolees?|(?:un|in)document(?:ed|ad[oa]s?)|green ?card|work permit|permiso de trabajo|lawfully present|cofa|(?:cuban|haitian) entrant|residente permanente|temporary protected status|humanitarian parole|permanent residen(?:t|cy|ce)|(?:non-?|not an? |u\.?s\.? |naturalized )citizen|(?:student|work|tourist|[a-z]-?\d?) visa)\b/gi;
 
 export const statusMask = '[private]';
 
