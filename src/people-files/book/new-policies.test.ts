@@ -117,3 +117,12 @@ test.each([
   );
   expect([clients[0].newPolicy, clients[0].remarks.length]).toEqual([newPolicy, remarks]);
 });
+
+test('a column of next year’s plans enrolls nobody, and its note says what would', async () => {
+  const lines = ['Client,DOB,ZIP,Income,Plan,2027 Plan,Renewal enrollment type', `${al},${a},${b},Active`];
+  const book = await read(...lines);
+  expect(summarize(book)).toEqual([[a, undefined]]);
+  expect(book.notes).toEqual([expect.stringContaining('"2027 Plan" is not used')]);
+  const given = [{ header: '2027 Plan', meaning: 'renewal plan' }];
+  expect(summarize(await readBook(new File([lines.join('\n')], 'b.csv'), 2027, { given }))).toEqual([[a, b]]);
+});

@@ -71,6 +71,19 @@ export function findQuoteYear(
   return `The column "${header}" has only ${year}, so it is taken as the year to renew for. If these clients have already enrolled, its meaning is "plan year".`;
 }
 
+/** Returns a remark on a column of next year's plans, which may be enrollments, proposals, or automatic renewals. */
+export function findNextPlans(
+  { header, name, values }: Named,
+  columns: readonly Named[],
+  cutoff: string,
+): string | undefined {
+  const year = Number(cutoff.slice(0, 4)) + 1;
+  const isNext =
+    name === 'renewalPlan' ? !find(columns, 'renewalType') : name === 'plan' && header.startsWith(`${year}`);
+  if (!isNext || values.length === 0) return undefined;
+  return `The column "${header}" is not used, because it doesn't say who has enrolled. For that, add a column "Renewal enrollment type" with the value Active, and say that this one means "renewal plan".`;
+}
+
 export function doubtYear(header: string, cutoff: string): string | undefined {
   const lastYear = cutoff.slice(0, 4);
   if (!header.toLowerCase().includes('current') && !header.includes(lastYear)) return undefined;

@@ -10,7 +10,7 @@ import {
   toPerson,
 } from './columns.ts';
 import { ignore, toPlain } from './corrections.ts';
-import { doubtYear, findDoubt, findQuoteYear, isMisnamed } from './doubts.ts';
+import { doubtYear, findDoubt, findNextPlans, findQuoteYear, isMisnamed } from './doubts.ts';
 import type { Finding, TableFacts } from './judge/evidence.ts';
 import { judgeColumn } from './judge/judge-column.ts';
 import type { ReviewedColumn } from './review.ts';
@@ -113,8 +113,9 @@ function checkHeader(
   purpose: Purpose,
   cutoff: string,
 ): void {
+  const nextPlans = findNextPlans(column, columns, cutoff);
   if (isMisnamed(column, columns, cutoff)) Object.assign(column, { name: undefined, isSettled: false });
-  column.remark = findQuoteYear(column, columns, cutoff);
+  column.remark = nextPlans ?? findQuoteYear(column, columns, cutoff);
   if (column.remark !== undefined) column.name = undefined;
   // Beside each person's own first and last name, this may be the employee's.
   if (column.name === 'name' && columns.some(({ name }) => name === 'lastName')) column.isSettled = false;
