@@ -142,7 +142,8 @@ function describeAdvice(row: Renewed, today: string): Lines {
       .join(' '),
   });
   // After a cancellation, nothing renews by itself.
-  if (renewal === undefined || conclusion === undefined || (canceled && !conclusion.isAllMedicare)) {
+  const needsPlan = canceled && !conclusion?.isAllMedicare && conclusion?.kind !== 'program';
+  if (renewal === undefined || conclusion === undefined || needsPlan) {
     const item = conclusion?.option?.item ?? renewal?.item ?? picks[0]?.item;
     if (item === undefined) return { title: 'No plan to start with.', text: 'Open their quote to see why.' };
     const isKnown = subsidy === undefined || subsidy.credit !== undefined;

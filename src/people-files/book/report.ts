@@ -191,7 +191,9 @@ const listWorkColumns = (planYear: number, today: string): ItemColumn<Renewed>[]
   { title: 'Phone', value: ({ client }) => client.phone || undefined },
   toAdviceColumn(today),
   money('Monthly now', ({ conclusion }) => conclusion?.before),
-  money(`In ${planYear}`, ({ conclusion, enrolled }) => enrolled?.netPremium ?? conclusion?.now),
+  money(`In ${planYear}`, ({ conclusion, enrolled, canceled }) =>
+    canceled ? undefined : (enrolled?.netPremium ?? conclusion?.now),
+  ),
   { title: 'Alternative', value: ({ conclusion }) => conclusion?.option?.item.planName },
   { title: 'Alternative ID', value: ({ conclusion }) => toId(conclusion?.option?.item.objectId) },
   money('Its premium', ({ conclusion }) => conclusion?.option?.premium),

@@ -4,7 +4,7 @@ import { readBook } from '../../../people-files/book/read-book.ts';
 import { renewBook } from '../../../people-files/book/renew-book.ts';
 import { toRenewalSheets } from '../../../people-files/book/report.ts';
 import { askRenewal, plan, toTestId } from '../../../plan/renewal/renewal.fixture.ts';
-import { changeClient, importBook } from '../clients/changes.ts';
+import { addList, changeClient, importBook } from '../clients/changes.ts';
 import { toClient } from '../clients/household.ts';
 import { parseList, startList, writeList } from '../clients/list.ts';
 import { listAssumptions, listCautions } from './cautions.ts';
@@ -50,7 +50,7 @@ test('an immigration status reaches neither storage, the workbook, nor a proposa
       `Al Ash,6/1/1986,77004,40000,${a},TPS,,,,`,
       `Bo Birch,6/1/1980,77004,60000,${a},Green card,2/2/1982,Asylee,,Wife has a work permit`,
       `Cy Cedar,6/1/1975,77004,41000,${a},Zork,,,,DACA until June`,
-      `Di Dogwood,6/1/1970,77004,42000,${a},Quux,,,,`,
+      `Di Dogwood,6/1/1970,77004,42000,${a},Quux,,,,Not a citizen`,
       `Ed Elm,6/1/1965,77004,43000,${a},,,,Refugee,`,
     ],
     { given: [{ header: 'Citizenship', value: 'Quux', meaning: 'Not eligible' }] },
@@ -94,15 +94,17 @@ test('a client whose row is now for the new year stays in the list', async () =>
   expect(changed).toMatchObject([{ client: { listed: { newPolicy: { isCanceled: false } } } }]);
 });
 
-test('a cancellation reopens a client who was done, but only once', async () => {
+test('a cancellation reopens a client who was done, but only once, and an older copy does not undo that', async () => {
   const header = 'Client,DOB,ZIP,Income,Plan,Plan Year,Status';
   const update = async (list, status) => {
     const book = await read([header, `Al Ash,6/1/1986,77004,40000,${a},2027,${status}`]);
     return importBook(changeClient(list, 1, { doneFor: 2027 }), book, today).list;
   };
-  const canceled = await update(await update(startList(now), 'Active'), 'Cancelled');
+  const done = changeClient(await update(startList(now), 'Active'), 1, { doneFor: 2027 });
+  const canceled = await update(done, 'Cancelled');
   const again = await update(canceled, 'Cancelled');
-  expect([canceled, again].map(({ clients }) => clients[0].doneFor)).toEqual([undefined, 2027]);
+  const lists = [canceled, again, addList(canceled, done), addList(done, canceled)];
+  expect(lists.map(({ clients }) => clients[0].doneFor)).toEqual([undefined, 2027, undefined, undefined]);
 });
 
 test.each([
@@ -127,12 +129,21 @@ test.each([
   expect(writeLetter(rows[0])).toMatch(text);
 });
 
-test('a letter does not promise a renewal after a cancellation', async () => {
-  const { rows } = await take([
+test('neither a letter nor the work list promises a renewal after a cancellation', async () => {
+  const { rows, workbook } = await take([
     'Client,DOB,ZIP,Income,Plan,Plan Year,Status',
     `Al Ash,6/1/1986,77004,200000,${a},2026,Active`,
     `Al Ash,6/1/1986,77004,200000,${a},2027,Cancelled`,
   ]);
   expect(writeLetter(rows[0])).toStartWith('Your 2027 enrollment was canceled.');
   expect(writeLetter(rows[0])).not.toContain('renews');
+  const [
+    ,
+    {
+      rows: [cells],
+      columns,
+    },
+  ] = JSON.parse(workbook);
+  const read = (wanted) => cells[columns.findIndex(({ title }) => title === wanted)];
+  expect(['Monthly now', 'In 2027'].map(read)).toEqual([550, null]);
 });

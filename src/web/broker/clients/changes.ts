@@ -100,6 +100,13 @@ function updateList(
   };
 }
 
+/** A done mark no longer counts once an export shows a cancellation that came after it. */
+const findDoneFor = (
+  { doneFor, listed: seen }: SavedClient,
+  listed: Listed | undefined,
+): number | undefined =>
+  listed?.newPolicy?.isCanceled && !seen?.newPolicy?.isCanceled ? undefined : doneFor;
+
 /** Takes in an export. It removes nobody, and keeps the broker's work. Only a canceled policy reopens a client. */
 export function importBook(list: ClientList, book: Book, today: string): Update {
   const arriving = book.clients.map((client) => ({
@@ -114,8 +121,7 @@ export function importBook(list: ClientList, book: Book, today: string): Update 
   const update = updateList(start, arriving, (old, found) => {
     const listed = found.listed && { ...found.listed, revision: (old.listed?.revision ?? 0) + 1 };
     const client = { ...old, name: found.name, listed, saved: rebase(old, listed), isMissing: undefined };
-    const wasCanceled = listed?.newPolicy?.isCanceled && !old.listed?.newPolicy?.isCanceled;
-    return { client: wasCanceled ? { ...client, doneFor: undefined } : client };
+    return { client: { ...client, doneFor: findDoneFor(old, listed) } };
   });
   return { ...update, missing: update.list.clients.filter(({ isMissing }) => isMissing) };
 }
@@ -148,7 +154,7 @@ function takeFromCopy(own: SavedClient, copy: SavedClient) {
     phone: own.phone || copy.phone,
     language: own.language ?? copy.language,
     notes: joinNotes(own.notes, copy.notes),
-    doneFor: Math.max(own.doneFor ?? 0, copy.doneFor ?? 0) || undefined,
+    doneFor: Math.max(findDoneFor(own, listed) ?? 0, findDoneFor(copy, listed) ?? 0) || undefined,
   };
   return { client, conflicts };
 }
