@@ -96,6 +96,11 @@ export const households = [
   ['the plan moves to another insurer', [silver('A2', 900), silver('B1', 620)], {}, movesTo('B1')],
   ['the successor is not loaded', [silver('A2', 600), silver('B1', 620)]],
   ['the credit is unknown', cheaper, { income: 30_000 }, { isDeclared: false }],
+  [
+    'Silver 94 without an income',
+    [own, other('Bronze', 'B1', 300)],
+    { ...inVariant('06'), income: undefined },
+  ],
   ['just over the income limit', calm, { income: 64_500, previousIncome: 60_000 }],
   ['just over the income limit, as last year', calm, { ...ages(60, 60), income: 87_000 }],
   ['just under the poverty line', calm, { income: 15_700 }],
@@ -108,6 +113,11 @@ export const households = [
   ],
   ['a child turns 26', calm, ages(55, 26)],
   ['turns 65 next year', cheaper, { ...ages(64), income: 50_000 }],
+  [
+    'turns 65 next year, and gold saves on care',
+    [own, other('Gold', 'B1', 620)],
+    { people: [{ age: 64, pastUse: 'high' }] },
+  ],
   ['a spouse has turned 65', calm, { ...ages(61, 65), income: 60_000 }],
   ['has turned 65 since Silver 94 began', calm, { ...inVariant('06'), ...ages(65), income: 22_000 }],
   ['70 years old, in Silver 94', calm, { ...inVariant('06'), ...ages(70), income: 22_000 }],

@@ -168,3 +168,19 @@ test.each([
   expect(row.quote.renewal.credit).toBe(0);
   expect(describeClient(row, '2026-11-27').text).toMatch(text);
 });
+
+test.each([
+  ['credit', 500, 'needs-checking'],
+  ['netPremium', 50, 'needs-checking'],
+  ['netPremium', 550, 'large-saving'],
+])('without an income, a stated %s of %d puts a client in %s', async (kind, amount, group) => {
+  const stated = [{ column: 'A', kinds: [kind], amounts: [amount] }];
+  const [row] = await renewAll(cheaper(400), [{ income: undefined, client: { stated } }]);
+  expect([findGroup(row), row.conclusion.option !== undefined]).toEqual([group, group === 'large-saving']);
+});
+
+test('after a cancellation, a client who qualifies for Medicaid is not sent to a plan at full price', async () => {
+  const client = { newPolicy: { ...newPolicy, isCanceled: true } };
+  const [row] = await renewAll(calm, [{ people: [{ age: 40, program: 'medicaid' }], client }]);
+  expect(describeClient(row, '2026-11-27').text).toStartWith('Apply for Medicaid.');
+});

@@ -16,3 +16,6 @@ export function carryOver(request: QuoteRequest, facts: CarriedOver): QuoteReque
     })),
   };
 }
+
+/** Everyone on such a policy qualifies for a tax credit, and so for no public program (45 CFR 155.305(f), (g)). */
+export const creditVariants = ['02', '04', '05', '06'];

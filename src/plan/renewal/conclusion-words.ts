@@ -5,7 +5,13 @@ import { nameMonths } from '../care/months.ts';
 import { splitName } from '../plan-name.ts';
 import { programNames } from '../subsidy/program-names.ts';
 import type { QuoteItem } from '../types.ts';
-import type { Change, Conclusion, LostCredit, RenewalQuote } from './conclusion.ts';
+import {
+  type Change,
+  type Conclusion,
+  findNextVariant,
+  type LostCredit,
+  type RenewalQuote,
+} from './conclusion.ts';
 import type { NewToMedicare } from './medicare.ts';
 import type { Loss, Option } from './option.ts';
 import { losesPlan } from './switching.ts';
@@ -122,13 +128,14 @@ function describeOption({ item, premium, losses, heldDeductible }: Option): stri
 const namePeriod = ({ months }: QuoteItem): string =>
   months === undefined ? 'a year' : `for ${nameMonths(months)}`;
 
-function describeSaving({ saving, option }: Conclusion): string | undefined {
+function describeSaving({ saving, option, savingIgnoresMedicare }: Conclusion): string | undefined {
   if (saving === undefined || option === undefined) return undefined;
   if (saving.kind === 'drug') return 'Their plan does not cover a costly drug.';
   const switching = option.isOtherLevel ? `Switching to ${nameLevel(option.item)}` : 'Switching';
+  const caveat = savingIgnoresMedicare ? ', but less once Medicare starts' : '';
   return saving.kind === 'premium'
     ? `${switching} saves ${toDollars(saving.amount)} a month.`
-    : `${switching} saves about ${toDollars(saving.amount)} ${namePeriod(option.item)}, counting care.`;
+    : `${switching} saves about ${toDollars(saving.amount)} ${namePeriod(option.item)}, counting care${caveat}.`;
 }
 
 function describeStaying({ cheaper }: Conclusion): string {
@@ -159,7 +166,8 @@ function describePremium({ now, increase }: Conclusion): string {
   return `The premium goes ${increase < 0 ? 'down' : 'up'} ${toDollars(Math.abs(increase))} a month.`;
 }
 
-function describeChange(change: Change, { renewal, subsidy, assumptions }: RenewalQuote): string {
+function describeChange(change: Change, quote: RenewalQuote): string {
+  const { renewal, subsidy, assumptions } = quote;
   const distance = assumptions.find(({ code }) => code === 'near-income-limit')?.values?.['distance'];
   const risk =
     typeof distance === 'number' ? `, but income is only ${toDollars(distance)} under the limit` : '';
@@ -170,7 +178,7 @@ function describeChange(change: Change, { renewal, subsidy, assumptions }: Renew
     'costly-drug': 'Their plan does not cover a costly drug.',
     'different-people': 'Who is on the plan changes.',
     'turns-26': 'A child of 26 needs a policy of their own.',
-    'weaker-reductions': `Cost-sharing reductions ${renewal.item?.variant === '01' ? 'end' : `drop to ${renewal.item?.variantLabel}`}.`,
+    'weaker-reductions': `Cost-sharing reductions ${findNextVariant(quote) === '01' ? 'end' : `drop to ${subsidy?.silverVariantLabel}`}.`,
     'off-exchange': `Their plan is off the exchange. Moving to the Marketplace brings a credit of ${toDollars(subsidy?.credit)} a month${risk}.`,
     'credit-gained': `Apply for a new credit of ${toDollars(subsidy?.credit)} a month${risk}.`,
     'unused-reductions': `They qualify for ${subsidy?.silverVariantLabel}.`,

@@ -6,12 +6,12 @@
 
 import { lacksSpecialtyDrug } from '../drugs/notes.ts';
 import { toMetal } from '../kind.ts';
-import { isSubsidized, needsCoverage } from '../subsidy/applicants.ts';
+import { isCreditEligible, isSubsidized, needsCoverage } from '../subsidy/applicants.ts';
 import type { Note, Quote, QuoteRequest, Renewal, Subsidy } from '../types.ts';
-import { carryOver } from './carried-over.ts';
+import { carryOver, creditVariants } from './carried-over.ts';
 import { type Drawback, findDrawback, isCheaper } from './comparison.ts';
 import { listNewToMedicare, type NewToMedicare } from './medicare.ts';
-import { findSaving, type Option, round, type Saving, subtract, toOption } from './option.ts';
+import { findSaving, lacksVariant, type Option, round, type Saving, subtract, toOption } from './option.ts';
 import { losesPlan, mustChoose } from './switching.ts';
 
 export type RenewalQuote = Quote & { readonly renewal: Renewal };
@@ -19,7 +19,7 @@ export type RenewalQuote = Quote & { readonly renewal: Renewal };
 export interface Conclusion {
   /**
    * The most urgent that applies. `program`: everyone probably qualifies for Medicaid or another public program.
-   * `unknown`: the successor or its premium is not known. `switch`: another plan beats it.
+   * `unknown`: the successor or its premium after the credit is not known. `switch`: another plan beats it.
    * The facts below are there whatever the kind.
    */
   readonly kind:
@@ -43,6 +43,8 @@ export interface Conclusion {
   readonly option: Option | undefined;
   /** What that plan saves against the successor. */
   readonly saving: Saving | undefined;
+  /** Whether that saving counts months in which someone can already have Medicare. */
+  readonly savingIgnoresMedicare: boolean;
   /** If no plan is advised: one that costs less on average, and why that is not enough. */
   readonly cheaper: { readonly option: Option; readonly drawback: Drawback } | undefined;
   readonly medicare: readonly NewToMedicare[];
@@ -87,9 +89,11 @@ export const isFromCurrentServer = ({ alternatives }: Partial<Renewal>): boolean
 /** @param birthDates of the request's people, where they are known */
 export function conclude(
   request: QuoteRequest,
-  quote: RenewalQuote,
+  quoted: RenewalQuote,
   birthDates: readonly (string | undefined)[] = [],
 ): Conclusion {
+  const needsIncome = lacksIncomeForCredit(request, quoted.renewal);
+  const quote = needsIncome ? withoutNetPremiums(quoted) : quoted;
   const { renewal, planYear } = quote;
   const [before, now] = [round(renewal.previous.netPremium), round(renewal.netPremium)];
   const { people } = carryOver(request, renewal.carriedOver);
@@ -101,7 +105,8 @@ export function conclude(
   const all = (isAllMedicare ? [] : renewal.alternatives).map((each) => toOption(each, quote));
   const best = all[renewal.alternatives.findIndex(({ isBestChoice }) => isBestChoice)];
   // A public program beats any plan at full price. A plan without a known price is advised only to replace a lost one.
-  const option = hasProgram || (best?.premium === undefined && !losesPlan(renewal)) ? undefined : best;
+  const isUnpriced = needsIncome || best?.premium === undefined;
+  const option = hasProgram || (isUnpriced && !losesPlan(renewal)) ? undefined : best;
   const saving = option && findSaving(option, renewal);
   const cheaper = best === undefined ? findCheaper(all, renewal) : undefined;
   const first = best ?? cheaper?.option;
@@ -116,8 +121,9 @@ export function conclude(
     return saving === undefined ? 'stay' : 'switch';
   }
 
-  // The advice itself covers these.
-  const isSaid: Partial<Record<Change, boolean>> = {
+  // The advice itself covers these, or they rest on an unknown income.
+  const isLeftOut: Partial<Record<Change, boolean>> = {
+    'weaker-reductions': needsIncome,
     'costly-drug': saving?.kind === 'drug',
     'unused-reductions': option !== undefined && option.item.variant === quote.subsidy?.silverVariant,
   };
@@ -130,14 +136,34 @@ export function conclude(
     options: first === undefined ? all : [first, ...all.filter((each) => each !== first)],
     option,
     saving,
+    savingIgnoresMedicare: saving?.kind === 'total' && medicare.some(({ isDue }) => !isDue),
     cheaper,
     medicare,
     isAllMedicare,
     lostCredit,
-    changes: isAllMedicare || hasProgram ? [] : listChanges(quote).filter((change) => !isSaid[change]),
+    changes: isAllMedicare || hasProgram ? [] : listChanges(quote).filter((change) => !isLeftOut[change]),
     assumed: renewal.notes.filter(({ code }) => code === 'kept-tribal' || code === 'kept-no-program'),
   };
 }
+
+/** Whether a household that seems to get a credit today is quoted at full price, only because its income is missing. */
+function lacksIncomeForCredit(request: QuoteRequest, { previous }: Renewal): boolean {
+  const { income, credit, people } = request;
+  if (income !== undefined || credit !== undefined || !isSubsidized(request)) return false;
+  if (!people.filter(needsCoverage).some(isCreditEligible)) return false;
+  // A broker's export may state a credit, or a premium that the full price does not explain.
+  const isUnexplained = previous.premium !== undefined && previous.netPremium === undefined;
+  return isUnexplained || Boolean(previous.credit) || creditVariants.includes(previous.variant ?? '');
+}
+
+const withoutNetPremiums = ({ renewal, ...quote }: RenewalQuote): RenewalQuote => ({
+  ...quote,
+  renewal: { ...renewal, netPremium: undefined, previous: { ...renewal.previous, netPremium: undefined } },
+});
+
+/** The variant that the household would get, even if it is not loaded. */
+export const findNextVariant = ({ renewal: { item }, subsidy }: RenewalQuote): string | undefined =>
+  item !== undefined && lacksVariant(item) ? subsidy?.silverVariant : item?.variant;
 
 function findCheaper(options: readonly Option[], { item: held }: Renewal): Conclusion['cheaper'] {
   if (held === undefined) return undefined;
@@ -171,9 +197,10 @@ function findLostCredit(
 /** From no cost-sharing reductions to Silver 94. */
 const silverVariants = ['01', '04', '05', '06'];
 
-function listChanges({ renewal, subsidy }: RenewalQuote): Change[] {
+function listChanges(quote: RenewalQuote): Change[] {
+  const { renewal, subsidy } = quote;
   const { status, item, previous, drugs = [], notes } = renewal;
-  const [had, has, mayHave] = [previous.variant, item?.variant, subsidy?.silverVariant];
+  const [had, has, mayHave] = [previous.variant, findNextVariant(quote), subsidy?.silverVariant];
   const rank = (variant = '') => silverVariants.indexOf(variant);
   const hasNote = (wanted: string) => notes.some(({ code }) => code === wanted);
   const dropsDrug = drugs.some(({ change }) => change === 'loses-coverage');

@@ -8,13 +8,10 @@ import { needsCoverage } from '../subsidy/applicants.ts';
 import type { Assistance } from '../subsidy/assistance.ts';
 import { medicareAge, pediatricAgeLimit } from '../subsidy/programs.ts';
 import type { QuotePerson, QuoteRequest } from '../types.ts';
-import type { CarriedOver } from './carried-over.ts';
+import { type CarriedOver, creditVariants } from './carried-over.ts';
 
 /** Everyone on such a policy is a tribal member (45 CFR 155.305(g)(3), 155.350). */
 const tribalVariants = ['02', '03'];
-
-/** Everyone on such a policy qualifies for a tax credit, and so for no public program (45 CFR 155.305(f), (g)). */
-const creditVariants = ['02', '04', '05', '06'];
 
 /** Each takes a request for the quoted year. */
 type Assess = Readonly<Record<'before' | 'now', (request: QuoteRequest) => Assistance>>;

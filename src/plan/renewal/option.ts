@@ -43,7 +43,7 @@ const differInSpecialtyDrugs = ({ drugs = [] }: QuoteItem, other: QuoteItem): bo
   `${drugs.map(isUncoveredSpecialty)}` !== `${other.drugs?.map(isUncoveredSpecialty) ?? []}`;
 
 /** Care in such a plan costs less than shown, so a saving against it would be overstated. */
-const lacksVariant = ({ notes = [] }: QuoteItem): boolean =>
+export const lacksVariant = ({ notes = [] }: QuoteItem): boolean =>
   notes.some(({ code }) => code === 'missing-variant');
 
 export function toOption(

@@ -22,7 +22,8 @@ export function nameOption({ rules }: Option): string {
   return rule === undefined ? t('Lower cost, no more risk') : t(ruleTexts[rule]);
 }
 
-export function describeSaving({ saving, option }: Conclusion, { status }: Switching): string | undefined {
+export function describeSaving(conclusion: Conclusion, { status }: Switching): string | undefined {
+  const { saving, option, savingIgnoresMedicare } = conclusion;
   if (saving === undefined) return undefined;
   if (saving.kind === 'drug') return t('Your plan does not cover a costly drug of yours.');
   const amount = toDollars(saving.amount);
@@ -31,9 +32,13 @@ export function describeSaving({ saving, option }: Conclusion, { status }: Switc
       ? t('Switching would save you {amount} a month.', { amount })
       : t('Switching saves you {amount} a month.', { amount });
   const values = { amount, period: describePeriod(option?.item.months ?? 12) };
-  return status === 'over'
-    ? t('Switching would save about {amount} {period}.', values)
-    : t('Switching saves you about {amount} {period}.', values);
+  const total =
+    status === 'over'
+      ? t('Switching would save about {amount} {period}.', values)
+      : t('Switching saves you about {amount} {period}.', values);
+  return savingIgnoresMedicare
+    ? `${total} ${t('The saving is smaller if Medicare starts before the year ends.')}`
+    : total;
 }
 
 export function describePremium({ before, now }: Conclusion): string | undefined {

@@ -181,7 +181,12 @@ function describeOpening(
     case 'medicare':
       return isAllMedicare
         ? { title: t('It’s time to sign up for Medicare.'), lead: describeMedicare(conclusion, clientCase) }
-        : { title: t('Plan ahead for Medicare.'), lead: choice };
+        : {
+            title: conclusion.medicare.some(({ isDue }) => isDue)
+              ? t('Someone on your plan can move to Medicare.')
+              : t('Plan ahead for Medicare.'),
+            lead: choice,
+          };
     case 'credit-lost':
       return {
         title: t('Your tax credit of {amount} a month ends.', { amount: toDollars(lostCredit?.amount) }),

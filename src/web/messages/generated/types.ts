@@ -756,6 +756,7 @@ export interface Texts {
   "{plan} has similar coverage for {amount} a month.": { plan: string | number; amount: string | number };
   "{plan} costs {amount} a month.": { plan: string | number; amount: string | number };
   "The saving counts premiums and average care.": {  };
+  "The saving is smaller if Medicare starts before the year ends.": {  };
   "Medicare can start at 65.": {  };
   "Medicare can start in the month of the 65th birthday, in {year}. Sign-up opens 3 months before.": { year: string | number };
   "The first sign-up period for Medicare ended on {last}. Ask Social Security how to join.": { last: string | number };
