@@ -8,8 +8,7 @@ import { listDrugSources } from './sources.ts';
 
 test('RxTerms falls back to the newest earlier month, unless its URL is given', async () => {
   const [server, folder] = [await FileServer.start(), makeFolder()];
-  using printed = spyOn(console, 'error').mockReturnValue();
-  using _progress = spyOn(process.stderr, 'write').mockReturnValue(true);
+  using printed = spyOn(process.stderr, 'write').mockReturnValue(true);
   const fetchRelease = async (more = {}) => {
     const values = { drugs: true, 'base-url': server.url, ...more };
     const { rxTerms } = listDrugSources(2027, values, Date.parse('2027-01-20'));
@@ -23,7 +22,7 @@ test('RxTerms falls back to the newest earlier month, unless its URL is given', 
   for (const month of ['202610', '202611']) server.publish(`RxTerms${month}.zip`, archive);
   server.publish('RxTerms202612.zip', '<html>Not found</html>');
   expect(await fetchRelease()).toEqual(['RxTerms202611.zip']);
-  expect(printed).toHaveBeenLastCalledWith('  Using the earlier release RxTerms202611.zip.');
+  expect(printed).toHaveBeenLastCalledWith('  Using the earlier release RxTerms202611.zip.\n');
   expect(await fetchRelease({ 'rxterms-url': `${server.url}/other.zip` })).toEqual([]);
   server.publish('RxTerms202701.zip', archive);
   expect(await fetchRelease()).toEqual(['RxTerms202701.zip']);

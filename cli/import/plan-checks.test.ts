@@ -15,7 +15,7 @@ const { signal } = new AbortController();
 
 async function listen(run) {
   const lines = [];
-  using _error = spyOn(console, 'error').mockImplementation((line) => lines.push(line));
+  using _error = spyOn(process.stderr, 'write').mockImplementation((line) => lines.push(line.trimEnd()));
   await run();
   return lines;
 }
