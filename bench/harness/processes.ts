@@ -6,6 +6,8 @@ import type { Order, Outcome } from './load.ts';
 /** The folder of this checkout. */
 export const ownRoot = join(import.meta.dir, '..', '..');
 const startTimeoutMs = 20_000;
+/** On a fast machine, cached reads exceed the default limit on requests. */
+const settings = { NODE_ENV: 'production', LOG_LEVEL: 'info', REQUESTS_PER_ORG: '1000000000' };
 
 /** The kernel kills the process when the benchmark ends for any reason. */
 const dependent = ['setpriv', '--pdeathsig', 'KILL', '--'];
@@ -34,7 +36,7 @@ export async function startServer(
   const output = openSync(log, 'w');
   const child = Bun.spawn([...dependent, join(root, 'node_modules/.bin/bun'), ...command], {
     cwd: root,
-    env: { ...process.env, NODE_ENV: 'production', LOG_LEVEL: 'info', ...place.env, API_PORT: port },
+    env: { ...process.env, ...settings, ...place.env, API_PORT: port },
     stdio: ['ignore', output, output],
   });
   closeSync(output);
