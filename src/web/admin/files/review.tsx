@@ -132,14 +132,14 @@ function Refusal({ text, state }: { readonly text: string; readonly state: Files
   return (
     <div class="two">
       <section class="card part side note" aria-labelledby="refusal">
-        <h2 id="refusal">Is this the whole market?</h2>
+        <h2 id="refusal">Are these the right files?</h2>
         <p>{text}</p>
         <p class="row">
           <CheckAgain state={state} with={{ isExtract: true }}>
             This is only an extract
           </CheckAgain>
           <CheckAgain state={state} with={{ removesMissing: true }}>
-            Remove what is not in the files
+            These files are whole and correct
           </CheckAgain>
         </p>
       </section>
