@@ -278,6 +278,19 @@ test('in December, enrolled clients are done, and each group has its deadline', 
   await link('All clients').click();
 });
 
+test('the plan finder knows that a client who loses the credit has one now', async () => {
+  const { renewal } = await markets.quote({
+    zipCode: '77009',
+    income: 45_000,
+    people: [{ age: 50, isCreditEligible: false, wasCreditEligible: true }],
+    currentPlan: `${org}:98103TX0010009:2026`,
+  });
+  await link('Gus Leaving').click();
+  await link('Open in the plan finder').click();
+  await expectShown(`$${Math.round(renewal.previous.netPremium)}`, /tax credit/);
+  await link('Clients').click();
+});
+
 test('the workbook has the broker’s notes', async () => {
   const [file] = await Promise.all([page.waitForEvent('download'), press('Download (.xlsx)')]);
   const [renewals] = await openTables(Bun.file(await file.path()));

@@ -81,6 +81,8 @@ export const parameters = {
   group: choice,
   // Private, and left out even of a link that includes the income.
   clientName: {},
+  // The export says that those who get no tax credit had one in the year of the current plan.
+  losesCredit: personal,
 
   // Market position.
   market: choice,

@@ -15,11 +15,11 @@ export function toHouseholdRequest(query: Query, isMedical = true) {
     ...(jobOffer && { jobOffer }),
     ...(householdSize !== undefined && { householdSize }),
     ...(hasExemption && { hasCatastrophicExemption: true }),
-    people: people.map((person) => toPerson(person, isMedical)),
+    people: people.map((person) => toPerson(person, isMedical, query.has('losesCredit'))),
   };
 }
 
-function toPerson(entered: ShopperPerson, isMedical: boolean): QuotePerson {
+function toPerson(entered: ShopperPerson, isMedical: boolean, losesCredit: boolean): QuotePerson {
   const {
     care,
     pastUse,
@@ -35,7 +35,7 @@ function toPerson(entered: ShopperPerson, isMedical: boolean): QuotePerson {
     ...person,
     ...(relationship && { relationship }),
     ...(needsNoCoverage && { needsCoverage: false, ...(hasOtherPlan && { hasOtherPlan }) }),
-    ...(getsNoCredit && { isCreditEligible: false }),
+    ...(getsNoCredit && { isCreditEligible: false, ...(losesCredit && { wasCreditEligible: true }) }),
     ...(hasNoProgram && { program: 'none' }),
     ...(isMedical && {
       ...(pastUse && { pastUse }),

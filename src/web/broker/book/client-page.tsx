@@ -200,6 +200,7 @@ function Actions({
   const found = {
     ...(!hasPlanId(query) && { currentPlan: row?.request?.currentPlan ?? '' }),
     ...(row?.quote && { county: row.quote.county }),
+    ...(listed?.losesCredit && { losesCredit: 'yes' }),
   };
   const asSaved = parseQuery(saved?.query);
   const remove = () => {

@@ -39,7 +39,10 @@ export function SaveForm(props: {
     const isOpened = opened !== undefined && nameClient(opened) === name;
     const question = `Replace the household of ${name}? Cancel saves a second client of this name.`;
     const known = isOpened ? opened : namesake && !other && confirm(question) ? namesake : undefined;
-    const household = toQuery({ view: '', page: '', plan: '', client: '', clientName: '', group: '' }, query);
+    const household = toQuery(
+      { view: '', page: '', plan: '', client: '', clientName: '', losesCredit: '', group: '' },
+      query,
+    );
     let saved: Saved = { query: `${household}`, savedOn: findToday() };
     const before = opened && findQuery(opened, open.list.planYear).get('currentPlan');
     const plan = query.get('currentPlan');
