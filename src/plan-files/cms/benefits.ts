@@ -37,13 +37,16 @@ const benefitColumns = [
 
 /** Missing prices are a fault, except in the files of state-based exchanges, whose column names have spaces. */
 export function checkPriceColumns({ table, header, columns }: CmsFile): Finding[] {
-  const column = `${firstTier.copay} or ${firstTier.coinsurance}`;
-  if (columns.findMissing([column]) === undefined) return [];
-  if (/[ _]/.test(header.texts[columns.get('BenefitName')]?.trim() ?? '')) {
+  const missing = [firstTier.copay, firstTier.coinsurance].filter((name) => !columns.has(name));
+  // A short extract may need only one of them. A file with other tiers always has both.
+  const hasTiers = otherTiers.some(([, tier]) => columns.has(tier.copay) || columns.has(tier.coinsurance));
+  if (missing.length < (hasTiers ? 1 : 2)) return [];
+  if (missing.length === 2 && /[ _]/.test(header.texts[columns.get('BenefitName')]?.trim() ?? '')) {
     const text = `${nameTable(table)} has no copays or coinsurance, which CMS does not publish for state-based exchanges. The plans show only which services they cover.`;
     return [{ kind: 'note', text }];
   }
-  const problem = 'is missing, so benefits have no prices';
+  const column = missing.join(' or ');
+  const problem = `is missing, so benefits ${missing.length === 2 ? 'have no' : 'lack some'} prices`;
   return [
     {
       kind: 'cell',
