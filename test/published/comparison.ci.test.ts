@@ -192,6 +192,12 @@ test.each([
     {},
   ],
   ['move the expected cost of care', many.map(raiseCopays), checked('agrees')],
+  ['move the expected cost of care', many.map(raiseCopays).map(dropLimits), checked('agrees')],
+  [
+    'move premiums in 27',
+    many.map((plan) => withRates(plan, { tobaccoPrices: { 0: 4000 } })),
+    checked('agrees'),
+  ],
   ['zipCodes would shrink from 3 entries to 1', many, { zipCodes: zipCodes.slice(2) }],
 ])('a market is held for one reason: %s', async (reason, plans, declared) => {
   const { run } = await open(toWhole(many, { zipCodes }));

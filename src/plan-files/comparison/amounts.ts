@@ -8,12 +8,12 @@ import type { QuotePerson } from '../../plan/types.ts';
 
 export const family: readonly QuotePerson[] = [{ age: 40 }, { age: 38 }, { age: 8 }];
 
-const households: readonly (readonly QuotePerson[])[] = [
-  [{ age: 21 }],
-  [{ age: 40 }],
-  [{ age: 60, usesTobacco: true }],
-  family,
-];
+const smoker: readonly QuotePerson[] = [{ age: 60, usesTobacco: true }];
+
+const households: readonly (readonly QuotePerson[])[] = [[{ age: 21 }], [{ age: 40 }], smoker, family];
+
+/** An amount that changes by more than this share has moved far. */
+export const farShare = 0.2;
 
 /** An amount that differs, in cents. */
 export interface Move {
@@ -31,19 +31,35 @@ export const listCounties = (all: readonly Rates[]): string[] => [
 
 const rated = households.map((people) => toHousehold(people));
 
-/** Compares the rating areas and periods that both plans have. */
-export function listPremiumMoves(before: PlanCard, after: PlanCard): Move[] {
+/** Returns the former and the new rates of the rating areas and periods that both plans have. */
+function pairRates(before: PlanCard, after: PlanCard): (readonly [Rates, Rates])[] {
   return after.rates.flatMap((rates) => {
     const { ratingArea, validFrom } = rates;
     const inArea = before.rates.filter((each) => each.ratingArea === ratingArea);
     const former = inArea.find((each) => each.validFrom === validFrom) ?? inArea[0];
-    if (former === undefined) return [];
+    return former === undefined ? [] : [[former, rates] as const];
+  });
+}
+
+export function listPremiumMoves(before: PlanCard, after: PlanCard): Move[] {
+  return pairRates(before, after).flatMap(([former, rates]) => {
     const counties = listCounties([rates]);
     return rated.flatMap((household) => {
       const [from, to] = [priceHousehold(former, household), priceHousehold(rates, household)];
       return typeof from === 'number' && typeof to === 'number' && from !== to ? { from, to, counties } : [];
     });
   });
+}
+
+const [withTobacco, withoutTobacco] = [toHousehold(smoker), toHousehold([{ age: 60 }])];
+
+/** Whether a tobacco user's premium moves far from that of others of the same age. */
+export function movesSurcharge(before: PlanCard, after: PlanCard): boolean {
+  const toFactor = (rates: Rates) =>
+    Number(priceHousehold(rates, withTobacco)) / Number(priceHousehold(rates, withoutTobacco));
+  return pairRates(before, after).some(
+    ([former, rates]) => Math.abs(toFactor(rates) / toFactor(former) - 1) > farShare,
+  );
 }
 
 /** Returns a function that compares the expected yearly cost of care, without premiums. */

@@ -6,14 +6,13 @@ import { count } from '../../lib/count.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import { counties as allCounties } from '../../places/counties.ts';
 import { nameCounties } from '../../plan/quote/source.ts';
-import { type Move, toShare } from './amounts.ts';
+import { farShare, type Move, toShare } from './amounts.ts';
 import { describeMove, nameFields } from './describe.ts';
 import { sumTallies, type Tallies } from './fields.ts';
 import { essentials, type Measures, type PlanMove } from './market-change.ts';
 
 /** So many plans, with all their variants, are a correction, unless they are most of the market. */
 const fewPlans = 5;
-const farShare = 0.2;
 /** In cents a year. A fifth of the cost of care in a Silver 94 plan is one copay. */
 const farCareCost = 100_00;
 

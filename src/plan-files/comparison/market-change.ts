@@ -8,7 +8,14 @@ import { findKind, isYes } from '../../plan/kind.ts';
 import { toPlanCard } from '../../plan/rating/rate-card.ts';
 import type { MarketDeclaration, Plan } from '../../plan/types.ts';
 import { getOrAdd } from '../cms/values.ts';
-import { listCounties, listPremiumMoves, type Move, measureCare, toShare } from './amounts.ts';
+import {
+  listCounties,
+  listPremiumMoves,
+  type Move,
+  measureCare,
+  movesSurcharge,
+  toShare,
+} from './amounts.ts';
 import { BenchmarkCards, type Benchmarks, compareBenchmarks, findCheck } from './counties.ts';
 import { type ComparedPlan, openTally, type Tallies, tallyFields } from './fields.ts';
 
@@ -154,11 +161,13 @@ export class MarketChange {
       const [largest] = moves.toSorted((a, b) => toShare(b) - toShare(a));
       if (largest !== undefined) list.push({ ...largest, planId, isListed });
     };
-    keepLargest(this.#premiums, listPremiumMoves(old, now), isListed);
+    // The landscape file has no tobacco rates.
+    keepLargest(this.#premiums, listPremiumMoves(old, now), isListed && !movesSurcharge(old, now));
     if (now.kind.isDental || !before.benefits?.length || !after.benefits?.length) return;
     this.#listCareMoves ??= measureCare(this.#state, this.#planYear);
     // The landscape check covers deductibles and maximums, but not copays.
     const hasOtherLimits = fields.some((field) => field.startsWith('planCostShares'));
-    keepLargest(this.#care, this.#listCareMoves(old, now), isListed && hasOtherLimits);
+    const hasOtherPrices = fields.includes('benefits.copay') || fields.includes('benefits.coinsurance');
+    keepLargest(this.#care, this.#listCareMoves(old, now), isListed && hasOtherLimits && !hasOtherPrices);
   }
 }
