@@ -88,7 +88,8 @@ export const fetchPlans = defineCommand(
       // The dry run of a folder compares a whole edition, with its lists.
       const isUnwritten = dryRun && values.publish === undefined;
       const options = { signal, states, year, dryRun: isUnwritten, confirmValues: values['confirm-values'] };
-      return await fetchDrugs(drugSources, folder, target, options);
+      const { code, lacking } = await fetchDrugs(drugSources, folder, target, options);
+      return lacking.length > 0 ? 1 : code;
     };
     if (values.publish !== undefined) {
       const unused = (['overwrite', 'wait', 'url', 'token'] as const).find((name) => values[name]);

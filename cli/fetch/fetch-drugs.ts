@@ -9,13 +9,19 @@ import { downloadAll } from './download-all.ts';
 import { followIndexes, readIndexUrls } from './drug-indexes.ts';
 import type { DrugSources } from './sources.ts';
 
-/** Returns the exit code. */
+export interface FetchedDrugs {
+  /** The exit code of importing what could be downloaded. */
+  readonly code: number;
+  /** What was not imported, because its file could not be had. */
+  readonly lacking: readonly ('lists' | 'names')[];
+}
+
 export async function fetchDrugs(
   { indexes, rxTerms, allowedOrigin, maxKeptBytes }: DrugSources,
   folder: string,
   target: DrugTarget,
   options: DrugOptions,
-): Promise<number> {
+): Promise<FetchedDrugs> {
   const { signal } = options;
   // Both are optional, so no failure needs a schedule or a command to run by hand.
   const { paths } = await downloadAll(
@@ -42,5 +48,6 @@ export async function fetchDrugs(
       ),
     signal,
   );
-  return indexUrls === undefined || drugs?.names === undefined ? 1 : code;
+  const files = { lists: indexUrls, names: drugs?.names };
+  return { code, lacking: (['lists', 'names'] as const).filter((name) => files[name] === undefined) };
 }

@@ -143,6 +143,8 @@ async function writeAreas({ year, states: [state = ''] }: Job, { request, folder
   return paths;
 }
 
+const drugFiles = { lists: 'the index of drug lists', names: 'RxTerms' };
+
 /** The plans go ahead whatever happens to their drug lists. */
 async function addDrugs({ edition, states: all }: Part, year: number, run: Run): Promise<void> {
   const { findings, signal, confirmValues } = run;
@@ -161,8 +163,17 @@ async function addDrugs({ edition, states: all }: Part, year: number, run: Run):
   };
   const options = { signal, states: new Set(states), year, confirmValues, onUnreachable };
   try {
-    if ((await fetchDrugs(sources, join(run.folder, String(year)), target, options)) !== 0)
+    const { code, lacking } = await fetchDrugs(sources, join(run.folder, String(year)), target, options);
+    const published = run.site.previous?.contents;
+    const hasLists = (name: string) =>
+      published?.markets.some(
+        ({ state, planYear, drugLists }) => state === name && planYear === year && drugLists,
+      );
+    const isPublished = { lists: states.every(hasLists), names: published?.drugNames !== undefined };
+    if (code !== 0 || !lacking.every((name) => isPublished[name]))
       findings.lackDrugs(states, year, 'The messages above say why.');
+    else
+      for (const name of lacking) findings.lackFile(states, year, `Could not download ${drugFiles[name]}.`);
     for (const [insurer, reason] of unreachable) {
       const { state, issuerId } = insurer;
       if ((await target.readLists(insurer)) === undefined)

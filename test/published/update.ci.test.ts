@@ -165,7 +165,13 @@ test('drug lists are remembered by state, and an unreachable one keeps its earli
     code: 0,
     errors: has('insurer 11111 keeps its earlier drug list'),
   });
+  for (const name of ['names.zip', `${year}/machine-readable-url-puf.zip`]) server.files.delete(name);
+  expect(await update(today, ...drugOptions)).toMatchObject({
+    code: 0,
+    errors: expect.stringMatching(/index of drug lists\. Any published.*RxTerms\. Any published/s),
+  });
   expect(await coverage()).toBe('listed');
+  serveDrugs(year, [7305, 7310]);
   serve(year, { TX: { 11111: 400, 22222: 450 }, OK });
   expect(await update(today, ...drugOptions)).toMatchObject({
     code: 1,
