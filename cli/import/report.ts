@@ -14,7 +14,7 @@ const remedies = {
 function adviseOnRefusal(importCommand: string | undefined): string {
   const keep =
     importCommand === undefined ? 'import the files with --extract.' : `run: ${importCommand} --extract`;
-  return `If they are right, add --remove-missing. To keep what they lack, ${keep}`;
+  return `If they are right, add --remove-missing. If they are right, but only a part of the market, ${keep}`;
 }
 
 export const describeNote = ({ text, remedy }: Note): string =>

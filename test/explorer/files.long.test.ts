@@ -258,9 +258,9 @@ test('asks before an insurer is withdrawn, and takes that back', async () => {
   await heading('2 plans saved');
 
   await choose([{ number: 1, rate: 420 }]);
-  await page.getByRole('heading', { name: 'Are these the right files?' }).waitFor();
+  await page.getByRole('heading', { name: 'Are these files correct?' }).waitFor();
   await expectGoodView(page);
-  await press('These files are whole and correct');
+  await press('Yes, and the whole market');
   await heading('1 plan would change, 1 plan would be withdrawn');
   await press('Apply to 2 plans');
   await heading('2 plans saved');

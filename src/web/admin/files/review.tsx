@@ -132,14 +132,14 @@ function Refusal({ text, state }: { readonly text: string; readonly state: Files
   return (
     <div class="two">
       <section class="card part side note" aria-labelledby="refusal">
-        <h2 id="refusal">Are these the right files?</h2>
+        <h2 id="refusal">Are these files correct?</h2>
         <p>{text}</p>
         <p class="row">
           <CheckAgain state={state} with={{ isExtract: true }}>
-            This is only an extract
+            Yes, but only an extract
           </CheckAgain>
           <CheckAgain state={state} with={{ removesMissing: true }}>
-            These files are whole and correct
+            Yes, and the whole market
           </CheckAgain>
         </p>
       </section>
