@@ -41,6 +41,7 @@ test.each([
   ['insurer-leaving', [plan('B1', 500)], { ...older, ...losing }],
   ['turning-65', [plan('B1', 500)], { people: [{ age: 65 }] }],
   ['turning-65', cheaper(400), { ...older, ...losing }],
+  ['needs-checking', calm, { people: [{ age: 70 }] }],
   ['credit-lost', cheaper(400), losing],
   ['plan-ending', calm, {}, { rows: [{ from: planId }] }],
   ['needs-checking', [plan('A2', 560)], {}],

@@ -9,6 +9,7 @@ import {
   namePlan,
 } from '../../plan/renewal/conclusion-words.ts';
 import { losesPlan } from '../../plan/renewal/switching.ts';
+import { medicareAge } from '../../plan/subsidy/programs.ts';
 import { describeDeclining } from './decline-ichra.ts';
 import { describeCanceled, describeEnrolled } from './new-policy-words.ts';
 import type { Renewed } from './renew-book.ts';
@@ -69,7 +70,9 @@ export function findGroup(row: Renewed): GroupName {
         ? 'plan-ending'
         : 'needs-checking';
   if (kind === 'insurer-leaves') return 'insurer-leaving';
-  if (kind === 'medicare') return 'turning-65';
+  // Someone who was 65 when their plan began may have a reason not to be on Medicare.
+  if (kind === 'medicare')
+    return conclusion.medicare.some(({ age }) => age <= medicareAge) ? 'turning-65' : 'needs-checking';
   if (kind === 'credit-lost') return 'credit-lost';
   if (kind === 'plan-ends') return 'plan-ending';
   if (kind === 'unknown') return 'needs-checking';
