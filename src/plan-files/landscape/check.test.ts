@@ -219,6 +219,11 @@ test('without amounts, plan lists are checked, unless only a row for each county
   expect(await check([one, two], cut.slice(1))).toEqual({ said: [has('nothing is checked against it')] });
 });
 
+test('without premiums, no county agrees, because that would confirm any rates', async () => {
+  const cut = rows.map((row) => Object.fromEntries(Object.entries(row).toSpliced(5, 5)));
+  expect(await check([one, two], cut)).toEqual({ said: [has('3 plan listings, 0 premiums')] });
+});
+
 test('a long list of differences is cut', async () => {
   const plans = Array.from({ length: 30 * 8 }, (_, at) => ({
     insurer: 30_000 + Math.floor(at / 8),

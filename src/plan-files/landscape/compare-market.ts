@@ -26,8 +26,8 @@ export class MarketComparison {
   readonly agreeing: Record<ValueKind, number> = { listing: 0, premium: 0, limit: 0 };
   readonly differing: Record<ValueKind, number> = { listing: 0, premium: 0, limit: 0 };
   readonly plans = new Map<string, DifferingPlan>();
-  /** The counties of which something was compared. */
-  readonly #compared = new Set<string>();
+  /** The counties in which a premium agrees. A list of plans alone confirms no amount. */
+  readonly #confirmed = new Set<string>();
   readonly #differingCounties = new Set<string>();
   /** The counties with an unreadable cell, which may hide a difference. */
   readonly #doubted = new Set<string>();
@@ -51,7 +51,7 @@ export class MarketComparison {
   listCounties(result: Exclude<PlanSource['landscape'], 'unchecked'>): string[] {
     if (result === 'differs') return [...this.#differingCounties].sort();
     const isClear = (county: string) => !this.#differingCounties.has(county) && !this.#doubted.has(county);
-    return [...this.#compared].filter(isClear).sort();
+    return [...this.#confirmed].filter(isClear).sort();
   }
 
   /** @param listed gets the IDs of the plans of each county */
@@ -77,7 +77,6 @@ export class MarketComparison {
       if (!this.#isExtract) add('listing', 1, `CMS lists it in county ${county}, but Planbase ${lack}`);
       return;
     }
-    this.#compared.add(county);
     this.agreeing.listing++;
     const [only] = rates;
     const isUniform = rates.length === 1 && only?.counties.includes(county) && sharesRates(plan);
@@ -87,6 +86,7 @@ export class MarketComparison {
         ? known.outcome
         : compareValues(landscape.columns, offer, plan, county, this.#isExtract);
     if (isUniform) this.#priced.set(offer, { rates: only, outcome });
+    if (outcome.premium.agreeing > 0) this.#confirmed.add(county);
     for (const kind of ['premium', 'limit'] as const) {
       const { agreeing, differing, first } = outcome[kind];
       this.agreeing[kind] += agreeing;
