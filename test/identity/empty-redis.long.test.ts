@@ -22,7 +22,8 @@ test('a process that starts with an empty Redis waits for running ones, and only
   for (const role of Object.values(roles)) role.signal('SIGCONT');
   await until('the process is ready', waitMs, async () => (await fetch(`${late.url}/readyz`)).ok);
   const plan = newPlan();
-  expect((await planbase.create(plan)).status).toBe(201);
+  // The API notices the new state on its own, maybe after the consumer.
+  await until('the API accepts a plan', waitMs, async () => (await planbase.create(plan)).status === 201);
   await planbase.expectProjected([plan]);
   expect(await planbase.readDocuments(before.objectId)).toEqual([]);
   expect((await planbase.request('GET', `/v1/plans/${before.objectId}/revisions`)).status).toBe(404);
