@@ -1,6 +1,6 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Redis } from 'ioredis';
 import { table } from '../src/terminal/print.ts';
 import type { LonePlace, Place } from './bench.ts';
@@ -28,6 +28,8 @@ export function startClock(): (name: string) => Fact {
 /** Runs `./dev import`, and returns what that process has used. */
 export async function runImport({ devEnv, started }: Place, files: readonly string[]) {
   const importer = Bun.spawn([join(ownRoot, 'dev'), 'import', ...files], {
+    // An import without a file of plans writes its findings here.
+    cwd: dirname(files[0] ?? '.'),
     env: devEnv,
     stdio: ['ignore', 'inherit', 'inherit'],
   });
