@@ -40,9 +40,12 @@ function announce(plans: number, matches: (message: object) => boolean): Promise
     await channel.consume(queue, (message) => void received.push(JSON.parse(`${message?.content}`)), {
       noAck: true,
     });
-    const lines = Array.from({ length: plans }, () => planLine(unique()));
-    await importAll(`${api}/v1/imports`, bearer, lines.join('\n'));
-    await until('a matching message arrives', 20_000, async () => received.some(matches));
+    // Writes again until one arrives, because the relay may put a single change into a message with others.
+    await until('a matching message arrives', 20_000, async () => {
+      const lines = Array.from({ length: plans }, () => planLine(unique()));
+      await importAll(`${api}/v1/imports`, bearer, lines.join('\n'));
+      return received.some(matches);
+    });
     return received.find(matches);
   });
 }
