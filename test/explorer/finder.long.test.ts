@@ -2,7 +2,7 @@ import { afterAll, expect, setDefaultTimeout, test } from 'bun:test';
 import { join } from 'node:path';
 import { removeExamples, writeExampleMarket } from '../../cli/examples.ts';
 import { startBrowser } from '../docs/browser.ts';
-import { expectGoodView } from '../support/good-view.ts';
+import { expectGoodView, untilCurrent } from '../support/good-view.ts';
 import { api, instance, token } from '../support/planbase.ts';
 import { startRole } from '../support/role.ts';
 import { tabTo } from './page.ts';
@@ -34,7 +34,6 @@ const offers = page.locator('.offer');
 const listed = page.locator('ol > .offer');
 const offer = (name: string) => offers.filter({ has: link(name) }).first();
 const names = () => listed.getByRole('heading').allInnerTexts();
-const untilCurrent = () => page.waitForFunction("document.querySelector('[aria-busy=true]') === null");
 const open = (query: string) => page.goto(`${url}/explore?${query}`);
 
 /** A mother of two in Houston. With the button, these are her six inputs. */
@@ -233,7 +232,7 @@ test('finds Houston, asks which county is meant, adds tobacco use, and says why 
   await page.getByLabel('Uses tobacco').check();
   await button('See my plans').click();
   await page.getByText('Age 40 (tobacco)').first().waitFor();
-  await untilCurrent();
+  await untilCurrent(page);
   expect(await offers.first().innerText()).not.toBe(before);
   await page.getByRole('button', { name: /Edit$/ }).click();
   await page.getByLabel('ZIP code, city or county').fill('Franklin County');

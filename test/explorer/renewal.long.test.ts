@@ -83,7 +83,7 @@ test('a few steps lead from a household to its renewal and a proposal on one pag
   await card.getByRole('link', { name: 'Compare and print' }).click();
   await page.getByText('Add names to the printout').click();
   await page.getByLabel('Prepared by').pressSequentially('Example Brokerage\n');
-  await page.waitForFunction('window.hasPrinted');
+  await page.waitForFunction(() => window.hasPrinted);
   await expectGoodView(page);
 
   await page.emulateMedia({ media: 'print' });

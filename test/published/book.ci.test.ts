@@ -102,7 +102,7 @@ test('the next client’s proposal is one page in their language, with the agenc
   await expectShown('Es hora de inscribirse en Medicare.', 'Tomás Muestra');
   await link('All clients').click();
   await expectShown('2 clients still need a call.', '1 of 3 is done.', 'Quiere Oro');
-  await page.waitForFunction("document.activeElement.textContent === 'Tomás Muestra'");
+  await page.waitForFunction(() => document.activeElement.textContent === 'Tomás Muestra');
 });
 
 test('a reload keeps the group and the place in the list', async () => {
@@ -111,7 +111,7 @@ test('a reload keeps the group and the place in the list', async () => {
   await page.evaluate('scrollTo(0, 300)');
   await page.reload();
   await expectShown('Next client: Tomás Muestra');
-  await page.waitForFunction('scrollY === 300');
+  await page.waitForFunction(() => scrollY === 300);
   expect(await page.locator('.clients [scope=row] a').allInnerTexts()).toEqual(['Tomás Muestra']);
   await link('All clients 4').click();
   await page.setViewportSize({ width: 1280, height: 900 });

@@ -91,7 +91,7 @@ test('no link, address, history entry or title has anything private, even after 
   expect(await readPublic()).not.toMatch(secrets);
   await page.goto(`${siteA}#zipCode=77004&age=52&income=28123&plan=${org}:98101TX0010003-05:2027`);
   await page.getByRole('heading', { level: 1, name: 'CSR87' }).waitFor();
-  await page.waitForFunction('/Silver.*2027/.test(document.title)');
+  await page.waitForFunction(() => /Silver.*2027/.test(document.title));
   expect(await readPublic()).not.toMatch(secrets);
   expect(await page.title()).not.toContain('CSR87');
   expect(await page.evaluate('[localStorage.length, document.cookie]')).toEqual([0, '']);

@@ -2,6 +2,12 @@ import { expect } from 'bun:test';
 import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
 
+/** Waits until nothing on the page is being replaced, and therefore dimmed. */
+export async function untilCurrent(page: Page): Promise<void> {
+  // Not a string: Playwright evaluates that again for each poll, which the Content Security Policy forbids.
+  await page.waitForFunction(() => document.querySelector('[aria-busy=true]') === null);
+}
+
 /** Checks that the current view has no barriers and fits its window: a small one, a large one, and a dark one. */
 export async function expectGoodView(page: Page): Promise<void> {
   await page.evaluate(await Bun.file(fileURLToPath(import.meta.resolve('axe-core/axe.min.js'))).text());
@@ -14,8 +20,7 @@ export async function expectGoodView(page: Page): Promise<void> {
   ] as const) {
     await page.setViewportSize({ width, height: 900 });
     await page.emulateMedia({ colorScheme });
-    // What is being replaced is dimmed.
-    await page.waitForFunction("document.querySelector('[aria-busy=true]') === null");
+    await untilCurrent(page);
     // The script adds `axe` to the page.
     const { violations } = await page.evaluate<{
       violations: { id: string; nodes: { html: string }[] }[];
