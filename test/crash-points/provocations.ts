@@ -51,21 +51,23 @@ export const blockWrites = (index: string) => setIndex(index, { 'index.blocks.wr
 
 /** Makes the live index reject all writes until another process reports a pause. */
 export function blockUntilPaused(): Provocation {
-  let pausedBefore: readonly string[] = [];
-  let unblock: (() => Promise<void>) | undefined;
+  // Flows on different Planbases use this provocation at the same time.
+  const blocks = new Map<Planbase, { pausedBefore: readonly string[]; unblock(): Promise<void> }>();
   const listPaused = async (planbase: Planbase) =>
     (await planbase.pipeline()).pauses.map(({ process }) => process);
   return {
     async before(planbase) {
-      pausedBefore = await listPaused(planbase);
-      unblock = await blockWrites(planbase.names.plans);
+      const pausedBefore = await listPaused(planbase);
+      const unblock = await blockWrites(planbase.names.plans);
+      blocks.set(planbase, { pausedBefore, unblock });
       return unblock;
     },
     async after(planbase) {
+      const { pausedBefore, unblock } = blocks.get(planbase);
       await until('a process is paused', waitMs, async () =>
         (await listPaused(planbase)).some((process) => !pausedBefore.includes(process)),
       );
-      await unblock?.();
+      await unblock();
     },
   };
 }
