@@ -83,7 +83,10 @@ async function readFirstScreen(): Promise<string> {
 }
 
 async function submit(): Promise<string> {
-  await page.locator('form.household .go').click();
+  const go = page.locator('form.household .go');
+  await go.click();
+  // After Edit, the earlier results are behind the form until it closes.
+  await go.waitFor({ state: 'hidden' });
   return await readFirstScreen();
 }
 
