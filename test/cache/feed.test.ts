@@ -5,15 +5,14 @@ import { type Plan, planNumber, unique } from '../support/plans.ts';
 import { readRevisions, startFeed } from './feed.ts';
 import { create, remove, replace } from './plans.ts';
 
-const { caughtUp, head, here, listen, page, redis, revisionsAfter, there, write } = await startFeed();
+const { head, here, lastPage, listen, page, redis, revisionsAfter, there, write } = await startFeed();
 
 test('a change has its operation, its author and the resulting plan', async () => {
   const since = await head();
   const written = await create(here.url);
   const replaced = await replace(here.url, written, 'replaced');
   const removed = await remove(here.url, replaced);
-  await caughtUp(there.url);
-  const { items } = await page(there.url, `/v1/changes?since=${since}`);
+  const { items } = await lastPage(there.url, since);
   const item = (operation: string, position: string, plan: Plan | null) => ({
     operation,
     position,
@@ -35,18 +34,15 @@ test('a change has its operation, its author and the resulting plan', async () =
 
 test('all pages together have every change once', async () => {
   const since = await head();
-  await write(5);
-  await caughtUp(there.url);
+  const newest = await write(5);
   const found: number[] = [];
   for (let path = `/v1/changes?since=${since}&limit=7`; ; ) {
     const { items, next, position } = await page(there.url, path);
     found.push(...items.map(({ revision }) => revision));
-    if (items.length === 0) {
-      expect(next).toBe(`/v1/changes?since=${position}&limit=7`);
-      break;
-    }
     expect(items.length).toBeLessThanOrEqual(7);
-    expect(position).toBe(items.at(-1)?.revision ?? 0);
+    expect(position).toBe(found.at(-1) ?? since);
+    expect(next).toBe(`/v1/changes?since=${position}&limit=7`);
+    if (items.length === 0 && position === newest) break;
     path = next;
   }
   expect(found).toEqual(await revisionsAfter(since));
@@ -126,7 +122,7 @@ test('a position before the stream is 410, or a resync event', async () => {
   expect(event?.event).toBe('resync');
   const { since: oldest } = JSON.parse(event?.data ?? '') as { since: string };
   expect(await events.next()).toBeUndefined();
-  const { items } = await page(there.url, `/v1/changes?since=${oldest}`);
+  const { items } = await lastPage(there.url, oldest);
   expect(readRevisions(items)).toEqual(await revisionsAfter(0));
   expect(items).toHaveLength(3);
 });

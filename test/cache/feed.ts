@@ -54,11 +54,16 @@ export async function startFeed() {
     return Number((await redis.store.redis.hget('{planbase}:state', 'head')) ?? 0);
   }
 
-  /** Waits until a process has received all changes. Before that, it does not know the position. */
-  async function caughtUp(base: string): Promise<void> {
-    const position = await head();
-    const isKnown = async () => (await call('GET', `/v1/changes?since=${position}`, { base })).status === 200;
-    await until(`the position ${position} is known`, 10_000, isKnown);
+  /** Repeats a page until it reaches the newest change: a process gets the writes of others a moment later. */
+  async function lastPage(base: string, since: number | string): Promise<JsonPage> {
+    const read = () => page(base, `/v1/changes?since=${since}`);
+    const newest = await head();
+    let last = await read();
+    await until(`a page reaches ${newest}`, 10_000, async () => {
+      if (last.position !== newest) last = await read();
+      return last.position === newest;
+    });
+    return last;
   }
 
   /** Creates, replaces and deletes plans through both processes. Returns the last revision. */
@@ -73,5 +78,5 @@ export async function startFeed() {
     await Promise.all([writer(here.url, there.url), writer(there.url, here.url), writer(here.url, here.url)]);
     return head();
   }
-  return { caughtUp, env, head, here, listen, page, redis, revisionsAfter, there, write };
+  return { env, head, here, lastPage, listen, page, redis, revisionsAfter, there, write };
 }
