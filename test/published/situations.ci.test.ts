@@ -2,7 +2,7 @@
 import { describe, expect, setDefaultTimeout, test } from 'bun:test';
 import { listDeclarations, makeExampleMarket } from '../../cli/examples/market.ts';
 import { makeFolder } from '../support/at-end.ts';
-import { expectGoodView } from '../support/good-view.ts';
+import { expectGoodView, untilCurrent } from '../support/good-view.ts';
 import { openPage } from './open-page.ts';
 import { makePlan, org, publish } from './support.ts';
 
@@ -66,12 +66,15 @@ async function fillIn(day: string, language: string, zipCode: string, ages: numb
 /** Returns the text that needs no scrolling, and that the bar at the bottom does not cover. */
 async function readFirstScreen(): Promise<string> {
   await page.locator('.results[aria-busy=false] > .card:not(dialog)').first().waitFor();
+  await untilCurrent(page);
   return await page.evaluate(() => {
     const bar = document.querySelector('.next');
     const bottom = Math.min(bar?.getBoundingClientRect().top ?? innerHeight, innerHeight);
     const walker = document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT);
     let text = '';
     while (walker.nextNode()) {
+      // The content of a closed `details` has a box, too.
+      if (!walker.currentNode.parentElement.checkVisibility()) continue;
       const range = document.createRange();
       range.selectNode(walker.currentNode);
       const box = range.getBoundingClientRect();
