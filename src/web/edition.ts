@@ -1,5 +1,5 @@
 /** Counts the times that a published page has moved on to newer plans. */
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 
 const changed = 'edition-changed';
 let edition = 0;
@@ -13,7 +13,7 @@ export function announceEdition(): void {
 
 export function useEdition(): number {
   const [shown, setShown] = useState(edition);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const update = () => setShown(edition);
     update();
     addEventListener(changed, update);

@@ -170,7 +170,15 @@ test('two people edit different cells and both edits survive; the same cell asks
   expect([(await readCopays('specialist'))[1], (await readCopays('primary-care'))[1]]).toEqual([91, 41]);
 
   await cell('Specialist visit, Silver (', other).fill('$92');
+  // The question appears while the plan is read again, when an answer would be ignored.
+  const reloaded = Promise.withResolvers<void>();
+  await other.route('**/v1/plans/*', async (route) => {
+    if ((await button('Keep mine', other).count()) > 0) await reloaded.promise;
+    await route.fallback();
+  });
   await save('to $91 while you were editing', other);
+  expect(await button(/^Keep/, other).and(other.locator(':disabled')).count()).toBe(2);
+  reloaded.resolve();
   expect((await readCopays('specialist'))[1]).toBe(91);
   await button('Keep mine', other).click();
   await save('Saved: 3 variants.', other);

@@ -126,6 +126,29 @@ test('What if shows the new ranks and the new benchmark', async () => {
   await page.getByText('The benchmark changes').waitFor({ state: 'detached' });
 });
 
+test('a form keeps all that is entered before its first frame, and has its title by then', async () => {
+  const title = await page.evaluate(async () => {
+    const shown = new Promise((resolve) =>
+      new MutationObserver(() => document.querySelector('#effectiveDate') && resolve()).observe(
+        document.body,
+        { childList: true, subtree: true },
+      ),
+    );
+    document.querySelector('a[href*="view=census"]').click();
+    await shown;
+    const { title } = document;
+    for (const [id, value] of Object.entries({ effectiveDate: '2027-04-01', place: '77004' })) {
+      Object.assign(document.getElementById(id), { value }).dispatchEvent(new Event('input'));
+      await Promise.resolve();
+    }
+    return title;
+  });
+  await press('Get quote');
+  await expectShown('4 small-group plans');
+  expect(await page.inputValue('#effectiveDate')).toBe('2027-04-01');
+  expect(title).toStartWith('Employers');
+});
+
 test('no name or date of birth has left the browser or entered its address', async () => {
   const sent = browser.requests.map((request) => `${request.url()} ${request.postData()}`);
   expect(`${sent} ${page.url()}`).not.toMatch(/Zed|Acme|1\/2\/19/);

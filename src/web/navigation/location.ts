@@ -2,7 +2,7 @@
  * Connects the state of the page with the browser. The public parameters are in the fragment of the address, which
  * browsers send to no server, so links work under any path. For the private ones, see `private-parts.ts`.
  */
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import {
   type Changes,
   hasHousehold,
@@ -124,7 +124,7 @@ export function startNavigation(): void {
 /** Returns the parameters of the page, and renders again when they change. */
 export function useQuery(): Query {
   const [query, setQuery] = useState(current);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const update = () => setQuery(current);
     update();
     changed.addEventListener('change', update);

@@ -1,7 +1,7 @@
 /** Controls that narrow or sort a list. Each one is a parameter of the address. */
 
 import type { ComponentChildren } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Name } from '../address/parameters.ts';
 import { type Changes, type Query, toggle } from '../address/query.ts';
 import { t } from '../messages/language.ts';
@@ -22,7 +22,7 @@ const phone = matchMedia('(max-width: 60rem)');
 /** Beside the list; on a phone, a sheet that opens above it. */
 export function FilterSheet(props: { readonly count: string; readonly children: ComponentChildren }) {
   const [isPhone, setPhone] = useState(phone.matches);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const update = () => setPhone(phone.matches);
     phone.addEventListener('change', update);
     return () => phone.removeEventListener('change', update);

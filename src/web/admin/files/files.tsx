@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { count } from '../../../lib/count.ts';
 import type { Query } from '../../address/query.ts';
 import { listPlans, useLoaded } from '../../api.ts';
@@ -15,7 +15,7 @@ export function Files({ query }: { readonly query: Query }) {
   const state = useFiles();
   useTitle('Files');
   const [isOver, setOver] = useState(false);
-  useEffect(() => {
+  useLayoutEffect(() => {
     // Accepts drops anywhere on the page. Otherwise, the browser would open a file dropped beside the target, and leave the
     // page.
     window.ondragover = (event) => {

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { notLoaded, saveFile, startWorker, toRequest } from '../../ui/worker/ask.ts';
 import type { Checked, Downloaded, Response, Tasks } from '../../ui/worker/tasks.ts';
 import type { Saved } from '../../ui/worker/writes.ts';
@@ -38,7 +38,7 @@ function update(next: FilesState): void {
 
 export function useFiles(): FilesState {
   const [current, setCurrent] = useState(state);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const show = () => setCurrent(state);
     changed.addEventListener('change', show);
     show();

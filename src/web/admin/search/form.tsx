@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { byImportance } from '../../../plan/care/benefits.ts';
 import { findNamedServices } from '../../../plan/care/service-words.ts';
 import type { Changes, Query } from '../../address/query.ts';
@@ -36,7 +36,7 @@ export function SearchForm({ query }: { readonly query: Query }) {
   const known = readWords(query);
   const [draft, setDraft] = useState(known);
   const [failure, setFailure] = useState('');
-  useEffect(() => setDraft(known), [known]);
+  useLayoutEffect(() => setDraft(known), [known]);
   const text = draft.trim();
   const suggested = useLoaded(async (signal) => {
     await new Promise((resolve) => setTimeout(resolve, pauseMs));

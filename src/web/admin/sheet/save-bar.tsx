@@ -62,6 +62,7 @@ export function SaveBar({
       <WriteReport writes={writes} onUndo={writes.report?.verb === 'Saved' ? discard : undefined} />
       <Conflicts
         of={conflicts}
+        isBusy={isBusy}
         onSettle={(own, keepsMine) =>
           change((last) =>
             own.reduce((next, conflict) => settle(next, editor.plans, conflict, keepsMine), last),
@@ -107,6 +108,7 @@ export function SaveBar({
 
 function Conflicts(props: {
   readonly of: readonly Conflict[];
+  readonly isBusy: boolean;
   readonly onSettle: (conflicts: readonly Conflict[], keepsMine: boolean) => void;
 }) {
   const cells = [...groupBy(props.of, ({ field, theirs, to }) => JSON.stringify([field.key, theirs, to]))];
@@ -125,10 +127,10 @@ function Conflicts(props: {
               {theirs !== undefined && theirs !== from && ` to ${field.show(theirs)}`} while you were editing.
               Yours is {showValue(field, to)}. Nothing is saved yet.
             </p>
-            <button type="button" onClick={() => props.onSettle(own, false)}>
+            <button type="button" disabled={props.isBusy} onClick={() => props.onSettle(own, false)}>
               Keep theirs
             </button>
-            <button type="button" onClick={() => props.onSettle(own, true)}>
+            <button type="button" disabled={props.isBusy} onClick={() => props.onSettle(own, true)}>
               Keep mine
             </button>
           </div>

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { toStorageName } from '../../site.ts';
 import { createStore, type Store, type Stored } from './storage.ts';
 
@@ -15,7 +15,7 @@ export interface OpenList extends Stored {
 /** Returns the list, and renders again when this tab or another changes it. */
 export function useList(): OpenList {
   const [stored, show] = useState(store.read);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const update = () => show(store.read());
     addEventListener('storage', update);
     return () => removeEventListener('storage', update);

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 
 /**
  * Returns a hook for state that belongs to the page, not to a view, so nothing is lost when people look at another one.
@@ -13,7 +13,8 @@ export function createKept<State extends object>(initial: State) {
   };
   return function useKept() {
     const [, show] = useState(state);
-    useEffect(() => {
+    // An ordinary effect would listen a frame later. Until then, a second input would overwrite the first.
+    useLayoutEffect(() => {
       const listener = () => show(state);
       changed.addEventListener('change', listener);
       listener();
