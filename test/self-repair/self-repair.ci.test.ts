@@ -127,6 +127,8 @@ test('revisions that only the history has are listed as lost, and written again'
   const { code, lines } = await planbase.run('recover');
   expect([code, lines.at(-1)]).toEqual([1, expect.stringContaining('Lost plans: 2.')]);
   expect(await planbase.run('recover', '--write')).toMatchObject({ code: 0 });
-  for (const each of lost)
-    expect(await (await planbase.request('GET', `/v1/plans/${each.objectId}`)).json()).toEqual(each);
+  // Another process has written them, so the cache may be a moment behind.
+  const read = ({ objectId }: Plan) =>
+    planbase.request('GET', `/v1/plans/${objectId}`, undefined, { 'cache-control': 'no-cache' });
+  for (const each of lost) expect(await (await read(each)).json()).toEqual(each);
 });
