@@ -1,5 +1,5 @@
 /** Counts the times that a published page has moved on to newer plans. */
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { useCurrent } from './use-current.ts';
 
 const changed = 'edition-changed';
 let edition = 0;
@@ -12,12 +12,5 @@ export function announceEdition(): void {
 }
 
 export function useEdition(): number {
-  const [shown, setShown] = useState(edition);
-  useLayoutEffect(() => {
-    const update = () => setShown(edition);
-    update();
-    addEventListener(changed, update);
-    return () => removeEventListener(changed, update);
-  }, []);
-  return shown;
+  return useCurrent(readEdition, window, changed);
 }

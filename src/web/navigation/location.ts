@@ -2,7 +2,7 @@
  * Connects the state of the page with the browser. The public parameters are in the fragment of the address, which
  * browsers send to no server, so links work under any path. For the private ones, see `private-parts.ts`.
  */
-import { useLayoutEffect, useState } from 'preact/hooks';
+
 import {
   type Changes,
   hasHousehold,
@@ -14,6 +14,7 @@ import {
   toQuery,
 } from '../address/query.ts';
 import { readOpenedLink } from '../address/released-links.ts';
+import { useCurrent } from '../use-current.ts';
 import { focusContent, rememberPlace } from './place.ts';
 import {
   askOtherTabs,
@@ -123,12 +124,5 @@ export function startNavigation(): void {
 
 /** Returns the parameters of the page, and renders again when they change. */
 export function useQuery(): Query {
-  const [query, setQuery] = useState(current);
-  useLayoutEffect(() => {
-    const update = () => setQuery(current);
-    update();
-    changed.addEventListener('change', update);
-    return () => changed.removeEventListener('change', update);
-  }, []);
-  return query;
+  return useCurrent(readQuery, changed);
 }

@@ -1,11 +1,11 @@
 /** Controls that narrow or sort a list. Each one is a parameter of the address. */
 
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Name } from '../address/parameters.ts';
 import { type Changes, type Query, toggle } from '../address/query.ts';
 import { t } from '../messages/language.ts';
 import { navigate, toHref } from '../navigation/location.ts';
+import { useCurrent } from '../use-current.ts';
 import { readAmount, toAmountAttributes } from './amount.ts';
 import { Field } from './field.tsx';
 import { Sheet } from './sheet.tsx';
@@ -21,12 +21,7 @@ const phone = matchMedia('(max-width: 60rem)');
 
 /** Beside the list; on a phone, a sheet that opens above it. */
 export function FilterSheet(props: { readonly count: string; readonly children: ComponentChildren }) {
-  const [isPhone, setPhone] = useState(phone.matches);
-  useLayoutEffect(() => {
-    const update = () => setPhone(phone.matches);
-    phone.addEventListener('change', update);
-    return () => phone.removeEventListener('change', update);
-  }, []);
+  const isPhone = useCurrent(() => phone.matches, phone);
   return isPhone ? (
     <Sheet id="filters" label="Filters" done={`Show ${props.count}`}>
       {props.children}

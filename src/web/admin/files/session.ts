@@ -1,7 +1,7 @@
-import { useLayoutEffect, useState } from 'preact/hooks';
 import { notLoaded, saveFile, startWorker, toRequest } from '../../ui/worker/ask.ts';
 import type { Checked, Downloaded, Response, Tasks } from '../../ui/worker/tasks.ts';
 import type { Saved } from '../../ui/worker/writes.ts';
+import { useCurrent } from '../../use-current.ts';
 
 type Rules = Omit<Parameters<Tasks['check']>[0], 'files'>;
 
@@ -37,14 +37,7 @@ function update(next: FilesState): void {
 }
 
 export function useFiles(): FilesState {
-  const [current, setCurrent] = useState(state);
-  useLayoutEffect(() => {
-    const show = () => setCurrent(state);
-    changed.addEventListener('change', show);
-    show();
-    return () => changed.removeEventListener('change', show);
-  }, []);
-  return current;
+  return useCurrent(() => state, changed);
 }
 
 /** Whether plans are being written. */

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { useCurrent } from '../../use-current.ts';
 
 /**
  * Returns a hook for state that belongs to the page, not to a view, so nothing is lost when people look at another one.
@@ -12,14 +12,7 @@ export function createKept<State extends object>(initial: State) {
     changed.dispatchEvent(new Event('change'));
   };
   return function useKept() {
-    const [, show] = useState(state);
-    // An ordinary effect would listen a frame later. Until then, a second input would overwrite the first.
-    useLayoutEffect(() => {
-      const listener = () => show(state);
-      changed.addEventListener('change', listener);
-      listener();
-      return () => changed.removeEventListener('change', listener);
-    }, []);
+    useCurrent(() => state, changed);
     return [state, update] as const;
   };
 }
