@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand } from '../../local/run-command.ts';
 import { makeFolder } from '../../test/support/at-end.ts';
+import { listSince } from '../../test/upgrade/releases.ts';
 
 const root = join(import.meta.dir, '../..');
 const folder = makeFolder(join(root, '.planbase'));
@@ -10,30 +11,29 @@ const folder = makeFolder(join(root, '.planbase'));
 /** A shallow clone lacks them. */
 const hasCommit = (commit: string) => Bun.spawnSync(['git', '-C', root, 'cat-file', '-e', commit]).success;
 
-test.each(['91b6455', 'b7f022f6', 'b2d8ee44', 'c89f9deb', '06dd27fa', '64e42169'].filter(hasCommit))(
-  'the client programs of %s work, unchanged',
-  async (commit) => {
-    const own = join(folder, commit);
-    mkdirSync(own);
-    await runCommand(['sh', '-c', `git archive ${commit} | tar -x -C ${own}`], { cwd: root });
-    // Only the packages, and the addresses and tokens of the running instance, come from today's code.
-    for (const path of ['node_modules', 'cli', 'local', 'test/support']) {
-      rmSync(join(own, path), { recursive: true, force: true });
-      symlinkSync(join(root, path), join(own, path));
-    }
-    // The helper that loads the example plans has moved.
-    const customer = Bun.file(join(own, 'test/clients/customer.ts'));
-    if (await customer.exists())
-      await customer.write((await customer.text()).replace('local/examples.ts', 'cli/examples.ts'));
-    // They search right after a write, which is answered 503 if a slow machine needs more than 5 s to index it.
-    const options = ['--cwd', own, '--timeout', '60000', '--retry', '5'];
-    // A bare name would also select files of the same name in other folders.
-    const tests = readdirSync(join(own, 'test/clients'))
-      .filter((name) => /^[a-z]+\.test\.ts$/.test(name))
-      .map((name) => `./test/clients/${name}`);
-    const child = Bun.spawn([process.execPath, 'test', ...options, ...tests], {
-      stdio: ['ignore', 'inherit', 'inherit'],
-    });
-    expect(await child.exited).toBe(0);
-  },
-);
+const commits = listSince('91b6455').map(({ commit }) => commit);
+
+test.each(commits.filter(hasCommit))('the client programs of %s work, unchanged', async (commit) => {
+  const own = join(folder, commit);
+  mkdirSync(own);
+  await runCommand(['sh', '-c', `git archive ${commit} | tar -x -C ${own}`], { cwd: root });
+  // Only the packages, and the addresses and tokens of the running instance, come from today's code.
+  for (const path of ['node_modules', 'cli', 'local', 'test/support']) {
+    rmSync(join(own, path), { recursive: true, force: true });
+    symlinkSync(join(root, path), join(own, path));
+  }
+  // The helper that loads the example plans has moved.
+  const customer = Bun.file(join(own, 'test/clients/customer.ts'));
+  if (await customer.exists())
+    await customer.write((await customer.text()).replace('local/examples.ts', 'cli/examples.ts'));
+  // They search right after a write, which is answered 503 if a slow machine needs more than 5 s to index it.
+  const options = ['--cwd', own, '--timeout', '60000', '--retry', '5'];
+  // A bare name would also select files of the same name in other folders.
+  const tests = readdirSync(join(own, 'test/clients'))
+    .filter((name) => /^[a-z]+\.test\.ts$/.test(name))
+    .map((name) => `./test/clients/${name}`);
+  const child = Bun.spawn([process.execPath, 'test', ...options, ...tests], {
+    stdio: ['ignore', 'inherit', 'inherit'],
+  });
+  expect(await child.exited).toBe(0);
+});

@@ -4,6 +4,7 @@ import { runCommand } from '../../local/run-command.ts';
 import { makeFolder } from '../../test/support/at-end.ts';
 import { api, token } from '../../test/support/planbase.ts';
 import { planNumber, unique } from '../../test/support/plans.ts';
+import { listSince } from '../../test/upgrade/releases.ts';
 
 const tools = process.env['PYTHON_TOOLS'];
 if (tools === undefined)
@@ -14,12 +15,10 @@ const top = makeFolder();
 /** Programs that users have written for released versions. They never change, and every later version serves them. */
 const released = [
   ['contracts/released/35fe549.yaml', 'contracts/released/use_client_35fe549.py'],
-  ['contracts/released/91b6455.yaml', 'contracts/released/use_client_91b6455.py'],
-  ['contracts/released/b7f022f6.yaml', 'contracts/released/use_client_91b6455.py'],
-  ['contracts/released/b2d8ee44.yaml', 'contracts/released/use_client_91b6455.py'],
-  ['contracts/released/c89f9deb.yaml', 'contracts/released/use_client_91b6455.py'],
-  ['contracts/released/06dd27fa.yaml', 'contracts/released/use_client_91b6455.py'],
-  ['contracts/released/64e42169.yaml', 'contracts/released/use_client_91b6455.py'],
+  ...listSince('91b6455').map(({ commit }) => [
+    `contracts/released/${commit}.yaml`,
+    'contracts/released/use_client_91b6455.py',
+  ]),
   ['openapi.yaml', 'contracts/released/use_client_91b6455.py'],
 ];
 

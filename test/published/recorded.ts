@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-const toRecordedPath = (kind: 'folders' | 'clients', name: string) =>
+export const toRecordedPath = (kind: 'folders' | 'clients', name: string) =>
   join(import.meta.dir, kind, `${name}.json.gz`);
 
 export const readRecorded = (kind: 'folders' | 'clients', name: string) =>

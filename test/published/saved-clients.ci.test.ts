@@ -3,6 +3,7 @@ import { describe, expect, setDefaultTimeout, test } from 'bun:test';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { makeFolder } from '../support/at-end.ts';
+import { listSince } from '../upgrade/releases.ts';
 import { openPage } from './open-page.ts';
 import { readRecorded, renewalDay, writeFiles } from './recorded.ts';
 import { planbase } from './support.ts';
@@ -44,7 +45,7 @@ async function expectWhole(page: Page, copy: string): Promise<void> {
   expect(await page.getByLabel('Your notes').inputValue()).toBe('Quiere Oro, "sin deducible"');
 }
 
-describe.each(['1-64e42169'])('the list of %s opens whole', (name) => {
+describe.each(listSince('64e42169').map(({ site }) => site))('the list of %s opens whole', (name) => {
   const { storage, copy } = readRecorded('clients', name);
 
   test('from the browser, with the agency', async () => {

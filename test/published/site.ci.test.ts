@@ -13,6 +13,7 @@ import { PublishedMarkets } from '../../src/published/markets.ts';
 import { readFrom } from '../../src/published/read-source.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { expectImported } from '../upgrade/imported-market.ts';
+import { listSince } from '../upgrade/releases.ts';
 import { readRecorded, writeFiles } from './recorded.ts';
 import { counties, makePlan, org, publish, readAll, toEdition } from './support.ts';
 
@@ -280,10 +281,10 @@ test('a folder of format 1 opens whole, and takes another state', () =>
     expect(outside).toMatchObject({ county: counties.TX, total: 2, subsidy: { benchmark: 450 } });
   }));
 
-test.each(['06dd27fa', '64e42169'])(
-  'so does the folder of %s, with its declarations and drug data',
+test.each(listSince('06dd27fa'))(
+  'so does the folder of $commit, with its declarations and drug data',
   (release) =>
-    expectOpens(`1-${release}`, async (markets) =>
+    expectOpens(release.site, async (markets) =>
       expectImported(release, markets.quote, await markets.drugNames()),
     ),
 );

@@ -1,6 +1,6 @@
 import { test } from 'bun:test';
 import { expectOpens } from './opens.ts';
-import { releases } from './store.ts';
+import { releases } from './releases.ts';
 
 for (const release of releases.slice(0, -1))
   test.concurrent(`the store ${release.file} opens whole and takes writes`, () => expectOpens(release));

@@ -2,6 +2,7 @@
 import { expect } from 'bun:test';
 import type { DrugNames, Quote } from '../../src/plan/types.ts';
 import { importOrg } from './imports.ts';
+import { findFor, type Release } from './releases.ts';
 
 type Ask = (request: object) => Promise<Quote>;
 
@@ -77,16 +78,14 @@ async function expectSource(ask: Ask): Promise<void> {
   });
 }
 
-/** What each release stored besides plans. */
+/** What a release and the later ones store besides plans. */
 const checks = {
   c89f9deb: [expectDeclarations],
   '06dd27fa': [expectDeclarations, expectDrugs],
   '64e42169': [expectDeclarations, expectPartialDrugs, expectSource],
 };
 
-export type Release = keyof typeof checks;
-
 /** Needs last year's plan of `toFormerPlan`. */
 export async function expectImported(release: Release, ask: Ask, names: DrugNames): Promise<void> {
-  for (const check of checks[release]) await check(ask, names);
+  for (const check of findFor(release.commit, checks)) await check(ask, names);
 }

@@ -6,7 +6,8 @@ import { importAll } from '../support/imports.ts';
 import { token } from '../support/planbase.ts';
 import { latest, request } from './checks.ts';
 import { importOrg, listImports } from './imports.ts';
-import { releases, restore } from './store.ts';
+import { releases } from './releases.ts';
+import { restore } from './store.ts';
 
 const folder = makeFolder();
 

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { findFor } from './releases.ts';
 
 /** The organization of the imported plans. It has no others. */
 export const importOrg = 'files.example';
@@ -9,12 +10,11 @@ const market = [...plans, ...rates, 'network', 'crosswalk', 'zip-codes'];
 /** With the files' date, actuarial values, and a landscape file that agrees. */
 const checkedMarket = [...market.with(0, 'plan-attributes-dated'), 'landscape'];
 
-/** The files in `imports/files` that each release could import. A file never changes once a release has recorded it. */
+/** The files in `imports/files` that a release and the later ones import. A file never changes once it is recorded. */
 const names = {
   b7f022f6: { table: ['table'], cms: plans },
   b2d8ee44: { table: ['table', 'table-rates'], cms: [...plans, ...rates] },
   c89f9deb: { table: ['table', 'table-rates'], cms: market },
-  '06dd27fa': { table: ['table', 'table-rates'], cms: market },
   '64e42169': { table: ['table', 'table-rates'], cms: checkedMarket },
 };
 
@@ -25,7 +25,7 @@ export const drugFiles = ['drugs.json', 'rxterms.txt'].map((name) => join(folder
 
 /** Returns the imports of a release: the paths of their files, and of the plans that the release made of them. */
 export function listImports(commit: string) {
-  return Object.entries<string[]>(names[commit] ?? {}).map(([kind, files]) => ({
+  return Object.entries<string[]>(findFor(commit, names) ?? {}).map(([kind, files]) => ({
     kind,
     files: files.map((name) => join(folder, 'files', `${name}.csv`)),
     recorded: join(folder, `${commit}-${kind}.ndjson`),

@@ -1,6 +1,7 @@
 import { expect, test } from 'bun:test';
 import { expectHistory, expectNoDifferences, expectPlans, untilComplete } from './checks.ts';
-import { releases, restore } from './store.ts';
+import { releases } from './releases.ts';
+import { restore } from './store.ts';
 
 const [{ file }] = releases;
 

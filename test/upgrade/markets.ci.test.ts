@@ -1,9 +1,10 @@
 import { test } from 'bun:test';
 import { expectRestoredMarket, expectStoredMarket } from './markets.ts';
+import { listSince } from './releases.ts';
 
-for (const release of ['c89f9deb', '06dd27fa'] as const) {
-  test.concurrent(`the markets in the store of ${release} are in quotes without a new import`, () =>
+for (const release of listSince('c89f9deb').slice(0, -1)) {
+  test.concurrent(`the markets in the store of ${release.commit} are in quotes without a new import`, () =>
     expectStoredMarket(release));
 
-  test.concurrent(`so are those in the backup of ${release}`, () => expectRestoredMarket(release));
+  test.concurrent(`so are those in the backup of ${release.commit}`, () => expectRestoredMarket(release));
 }

@@ -1,7 +1,10 @@
 import { test } from 'bun:test';
 import { expectRestoredMarket, expectStoredMarket } from './markets.ts';
+import { releases } from './releases.ts';
 
-test.concurrent('the declarations, sources and drug data of 64e42169 are in quotes without a new import', () =>
-  expectStoredMarket('64e42169'));
+for (const release of releases.slice(-1)) {
+  test.concurrent(`the markets in the store of ${release.commit} are in quotes without a new import`, () =>
+    expectStoredMarket(release));
 
-test.concurrent('so are those in its backup', () => expectRestoredMarket('64e42169'));
+  test.concurrent(`so are those in the backup of ${release.commit}`, () => expectRestoredMarket(release));
+}

@@ -2,8 +2,9 @@ import { expect } from 'bun:test';
 import { runCommand } from '../support/command.ts';
 import { openStack } from '../support/stack.ts';
 import { request } from './checks.ts';
-import { expectImported, type Release, toId } from './imported-market.ts';
+import { expectImported, toId } from './imported-market.ts';
 import { importOrg, toFormerPlan } from './imports.ts';
+import type { Release } from './releases.ts';
 import { restore } from './store.ts';
 
 async function expectMarket(base: string, release: Release): Promise<void> {
@@ -17,7 +18,7 @@ async function expectMarket(base: string, release: Release): Promise<void> {
 
 /** Checks that a recorded store has what its release made of `imports/files`, besides the plans. */
 export async function expectStoredMarket(release: Release): Promise<void> {
-  await using store = await restore(`3-${release}.jsonl.gz`);
+  await using store = await restore(release.file);
   await expectMarket((await store.start('api')).url, release);
 }
 
@@ -25,7 +26,10 @@ export async function expectStoredMarket(release: Release): Promise<void> {
 export async function expectRestoredMarket(release: Release): Promise<void> {
   const stack = await openStack();
   await using _ = { [Symbol.asyncDispose]: stack.stop };
-  const restored = await runCommand(['restore', `${import.meta.dir}/backups/${release}`], stack.settings);
+  const restored = await runCommand(
+    ['restore', `${import.meta.dir}/backups/${release.commit}`],
+    stack.settings,
+  );
   expect(restored).toMatchObject({ code: 0 });
   const [api] = await Promise.all([stack.start('api'), stack.start('search-consumer')]);
   await expectMarket(api.url, release);

@@ -12,7 +12,8 @@ import {
   request,
   untilComplete,
 } from './checks.ts';
-import { type RecordedStore, type releases, restore } from './store.ts';
+import type { Release } from './releases.ts';
+import { type RecordedStore, restore } from './store.ts';
 
 /** Checks that processes of the recorded commit that still run cannot write any more. */
 async function expectRejected({ library, names, redis }: RecordedStore): Promise<void> {
@@ -36,7 +37,7 @@ async function expectPremium(base: string): Promise<void> {
 }
 
 /** Checks that the recorded store of a release opens whole, and takes writes. */
-export async function expectOpens({ format, file }: (typeof releases)[number]): Promise<void> {
+export async function expectOpens({ format, file }: Release): Promise<void> {
   await using store = await restore(file);
   const { url } = await store.start('api');
   // The recorded history lacks this change and the later ones, so the stream still has them.

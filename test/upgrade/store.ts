@@ -58,17 +58,6 @@ export type Line =
   | RecordedIndex
   | { readonly document: RecordedDocument };
 
-/** A released commit, and the file with a store that it has written. */
-export const releases = [
-  { format: 1, file: '1-35fe549.jsonl.gz' },
-  { format: 2, file: '2-91b6455.jsonl.gz' },
-  { format: 2, file: '2-b7f022f6.jsonl.gz' },
-  { format: 3, file: '3-b2d8ee44.jsonl.gz' },
-  { format: 3, file: '3-c89f9deb.jsonl.gz' },
-  { format: 3, file: '3-06dd27fa.jsonl.gz' },
-  { format: 3, file: '3-64e42169.jsonl.gz' },
-] as const;
-
 /** A recorded store. */
 export interface Recording extends Origin {
   /** Every change that was ever committed, oldest first. */
@@ -99,7 +88,7 @@ export async function load(file: string, { redis, names }: Store): Promise<Recor
   const packed = await Bun.file(`${import.meta.dir}/stores/${file}`).bytes();
   const text = new TextDecoder().decode(Bun.gunzipSync(packed));
   const lines = text.trimEnd().split('\n');
-  // `record.ts` has written the lines.
+  // `record/store.ts` has written the lines.
   const [origin, ...rest] = lines.map((line) => JSON.parse(line)) as [Origin, ...Line[]];
   const recorded = new Names();
   const rename = (index: string) => index.replace(recorded.scope, names.scope);

@@ -1,6 +1,6 @@
 import { test } from 'bun:test';
 import { expectOpens } from './opens.ts';
-import { releases } from './store.ts';
+import { releases } from './releases.ts';
 
 for (const release of releases.slice(-1))
   test(`the store ${release.file} opens whole and takes writes`, () => expectOpens(release));

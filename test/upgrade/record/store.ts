@@ -1,24 +1,11 @@
+import { rmSync } from 'node:fs';
 import { Redis } from 'ioredis';
-import fixture from '../fixtures/plan.json' with { type: 'json' };
-import { until } from '../support/until.ts';
-import { checkOut } from './check-out.ts';
-import { drugFiles, importOrg, listImports } from './imports.ts';
-import type { Change, Line } from './store.ts';
+import fixture from '../../fixtures/plan.json' with { type: 'json' };
+import { until } from '../../support/until.ts';
+import { checkOut } from '../check-out.ts';
+import { drugFiles, importOrg, listImports } from '../imports.ts';
+import type { Change, Line } from '../store.ts';
 
-/*
- * Writes a small store with a released commit, and records what Redis and Elasticsearch then contain:
- *
- *   bun test/upgrade/record.ts b2d8ee44 test/upgrade/stores/3-b2d8ee44.jsonl.gz
- *
- * The commit runs in a worktree of its own, by its own `./dev`. Its data has every operation, trimmed and pending
- * changes, removed and moved objects, deleted plans, idempotency keys, market declarations, drug lists and names, and a
- * dead letter of each projection. A recorded store never changes: a fault that it lacks belongs in a new file.
- */
-const [commit = '', file = ''] = process.argv.slice(2);
-if (!/^[0-9a-f]{7,40}$/.test(commit) || file === '') {
-  console.error('usage: bun test/upgrade/record.ts COMMIT FILE.jsonl.gz');
-  process.exit(2);
-}
 const consumers = ['search-consumer-1', 'search-consumer-2', 'history-consumer'];
 const env = {
   ...process.env,
@@ -27,7 +14,6 @@ const env = {
   ),
 };
 
-/** Releases since b7f022f6 have them. */
 const benefit = {
   _org: 'example.com',
   objectId: 'has-benefits-visit',
@@ -40,7 +26,7 @@ const benefit = {
   otherTiers: [{ tier: 'out-of-network', coinsurance: 0.4 }],
 };
 
-/** Releases since b2d8ee44 have them: rates by age in one rating area, and family tiers in another. */
+/** Rates by age in one rating area, and family tiers in another. */
 const premiums = [
   {
     ratingArea: 10,
@@ -54,21 +40,26 @@ const premiums = [
   { ratingArea: 3, counties: ['48453'], familyPrices: { adult: 410.5, couple: 821 } },
 ];
 
-const { dev } = checkOut(commit, env);
-
-/** Whether the recorded commit is this release or a later one. Earlier ones refuse its new properties. */
-const includes = (release: string) =>
-  Bun.spawnSync(['git', 'merge-base', '--is-ancestor', release, commit]).success;
-
-try {
-  dev('up', '--detach');
-  const lines = await record();
-  await Bun.write(file, Bun.gzipSync(lines.map((line) => `${JSON.stringify(line)}\n`).join('')));
-} finally {
+/**
+ * Writes a small store with a release's own `./dev`, and records its backup and what Redis and Elasticsearch contain.
+ * It has every operation, trimmed and pending changes, removed and moved objects, deleted plans, idempotency keys,
+ * market declarations, drug lists and names, and a dead letter of each projection.
+ */
+export async function recordStore(commit: string, file: string, backup: string): Promise<void> {
+  const { dev } = checkOut(commit, env);
+  // An interrupted attempt leaves both behind.
   dev('down', '--purge');
+  rmSync(backup, { recursive: true, force: true });
+  try {
+    dev('up', '--detach');
+    const lines = await record(commit, dev, backup);
+    await Bun.write(file, Bun.gzipSync(lines.map((line) => `${JSON.stringify(line)}\n`).join('')));
+  } finally {
+    dev('down', '--purge');
+  }
 }
 
-async function record(): Promise<Line[]> {
+async function record(commit: string, dev: (...args: string[]) => string, backup: string): Promise<Line[]> {
   const addresses = new Map(
     dev('env')
       .split('\n')
@@ -147,15 +138,16 @@ async function record(): Promise<Line[]> {
   const withBenefits = {
     ...plan('has-benefits', { services: [] }),
     benefits: [benefit],
-    ...(includes('b2d8ee44') && { premiums, planYear: 2026 }),
+    premiums,
+    planYear: 2026,
     validFrom: '2026-01-01',
     state: 'TX',
   };
-  if (includes('b7f022f6')) await create(withBenefits);
-  // Only the API receives an import's market declarations, so `record-imports.ts` cannot record them.
-  if (includes('c89f9deb'))
-    for (const { files } of listImports(commit)) dev('import', ...files, '--org', importOrg);
-  if (includes('06dd27fa')) dev('import', ...drugFiles, '--org', importOrg);
+  await create(withBenefits);
+  // Only the API receives an import's market declarations, so `import --out` cannot record them.
+
+  for (const { files } of listImports(commit)) dev('import', ...files, '--org', importOrg);
+  dev('import', ...drugFiles, '--org', importOrg);
   await settled();
   const changes = await readChanges(redis);
   const functions = (await redis.call('FUNCTION', 'LIST', 'LIBRARYNAME', 'planbase_*')) as string[][];
@@ -183,6 +175,8 @@ async function record(): Promise<Line[]> {
   await until('both are dead letters', 60_000, async () => (await redis.zcard(key('dead-letters'))) === 2);
   await reject('planbase-history', null);
   await settled();
+
+  dev('backup', backup);
 
   // Pending changes, and one that was not announced.
   for (const name of consumers) dev('stop', name);

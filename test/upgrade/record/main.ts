@@ -1,0 +1,67 @@
+/*
+ * Records a release with its own code, so that the tests hold later versions to both promises:
+ *
+ *   bun test/upgrade/record/main.ts v1.1.0
+ *
+ * A recording never changes. So a step whose files exist is skipped, and the same command resumes after a failure.
+ */
+import { existsSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { runCommand } from '../../../local/run-command.ts';
+import { toRecordedPath } from '../../published/recorded.ts';
+import { checkOut } from '../check-out.ts';
+import { importOrg, listImports } from '../imports.ts';
+import recorded from '../releases.json' with { type: 'json' };
+import { toRelease } from '../releases.ts';
+import { recordClients } from './clients.ts';
+import { recordFolder } from './folder.ts';
+import { recordStore } from './store.ts';
+
+const [name, ...others] = process.argv.slice(2);
+if (name === undefined || name.startsWith('-') || others.length > 0) {
+  console.error('usage: bun test/upgrade/record/main.ts COMMIT');
+  process.exit(2);
+}
+const { folder, dev } = checkOut(name);
+const hash = basename(folder);
+if (recorded.some(({ commit }) => hash.startsWith(commit))) {
+  console.log(`${name} is already recorded.`);
+  process.exit(0);
+}
+
+const commit = hash.slice(0, 8);
+const { storeFormat } = await import(join(folder, 'src/format.ts'));
+const { folderFormat } = await import(join(folder, 'src/published/format.ts'));
+const entry = { commit, format: storeFormat, folderFormat };
+const release = toRelease(entry);
+const root = join(import.meta.dir, '../../..');
+
+/** @param path the file that `record` writes last */
+async function step(what: string, path: string, record: (path: string) => unknown): Promise<void> {
+  if (existsSync(path)) return console.log(`Keeping ${what}.`);
+  console.log(`Recording ${what} …`);
+  await record(path);
+}
+
+const contract = join(root, 'contracts/released', commit);
+await step('the contract', `${contract}.yaml`, async (path) => {
+  const command = [join(folder, 'node_modules/.bin/bun'), 'workshop/contract/names.ts'];
+  await Bun.write(`${contract}.json`, await runCommand(command, { cwd: folder }));
+  await Bun.write(path, Bun.file(join(folder, 'openapi.yaml')));
+});
+for (const { kind, files, recorded } of listImports(commit)) {
+  await step(`the ${kind} import`, recorded, (path) =>
+    dev('import', ...files, '--org', importOrg, '--out', path),
+  );
+}
+await step('a store and its backup', join(root, 'test/upgrade/stores', release.file), (path) =>
+  recordStore(commit, path, join(root, 'test/upgrade/backups', commit)),
+);
+await step('a published folder', toRecordedPath('folders', release.site), () => recordFolder(release));
+await step('a list of clients', toRecordedPath('clients', release.site), () => recordClients(release));
+
+await Bun.write(
+  join(root, 'test/upgrade/releases.json'),
+  `${JSON.stringify([...recorded, entry], null, 2)}\n`,
+);
+console.log(`${commit} is recorded. Run ./dev test contract upgrade published released-clients, and commit.`);

@@ -1,0 +1,28 @@
+import recorded from './releases.json' with { type: 'json' };
+
+/** Adds the names of a release's recordings: the `file` with its store, and its published `site`. */
+export const toRelease = ({ commit, format, folderFormat }: (typeof recorded)[number]) => ({
+  commit,
+  format,
+  file: `${format}-${commit}.jsonl.gz`,
+  site: `${folderFormat}-${commit}`,
+});
+
+export type Release = ReturnType<typeof toRelease>;
+
+/** Oldest first. `record/main.ts` adds to them. */
+export const releases = recorded.map(toRelease);
+
+/** Returns a release and all later ones. */
+export function listSince(first: string): Release[] {
+  const at = releases.findIndex(({ commit }) => commit === first);
+  if (at < 0) throw new Error(`${first} is not in releases.json`);
+  return releases.slice(at);
+}
+
+/** Reads a table that lists only the releases that changed something. A commit that is not recorded yet is the newest. */
+export function findFor<Value>(commit: string, changes: Record<string, Value>): Value | undefined {
+  const commits = [...releases.map((release) => release.commit), commit];
+  const last = commits.slice(0, commits.indexOf(commit) + 1).findLast((each) => each in changes);
+  return last === undefined ? undefined : changes[last];
+}
