@@ -1,3 +1,4 @@
+import { withValidHost } from '../lib/request-url.ts';
 import { HttpProblemError } from './answer.ts';
 import type { Check, Fault } from './generated/validators.js';
 import { readHeader } from './read-header.ts';
@@ -116,7 +117,7 @@ export function decodePath(
   if (!url.includes('%')) return fromRouter;
   const parts = template.split('/').slice(1);
   // An app that embeds the routes may have a prefix.
-  const segments = new URL(url).pathname.split('/').slice(-parts.length).map(decode);
+  const segments = new URL(withValidHost(url)).pathname.split('/').slice(-parts.length).map(decode);
   // In the URL, dot segments have been resolved.
   if (parts.some((part, at) => !part.startsWith('{') && part !== segments[at])) return {};
   return Object.fromEntries(parts.map((part, at) => [part.slice(1, -1), segments[at] ?? null]));

@@ -1,4 +1,5 @@
 import { type AnyElysia, Elysia } from 'elysia';
+import { withValidHost } from '../lib/request-url.ts';
 import { problem } from './answer.ts';
 import { Call, type Target } from './call.ts';
 import { cors } from './cors.ts';
@@ -77,10 +78,15 @@ export function createServer<Context>({
   streamIdleMs = 300_000,
   ...rest
 }: ServerOptions<Context>): Server {
-  /** Decoded request → the received one, which Bun knows. */
+  /** Request with a rewritten URL → the received one, which Bun knows. */
   const received = new WeakMap<Request, Request>();
   const setIdleTimeout = (request: Request, seconds: number) =>
     app.server?.timeout(received.get(request) ?? request, seconds);
+  const routeAs = (url: string, request: Request) => {
+    const rewritten = new Request(url, request);
+    received.set(rewritten, received.get(request) ?? request);
+    return app.fetch(rewritten);
+  };
   let contractViolations = 0;
   let isClosing = false;
   const options: ProtocolOptions = {
@@ -101,15 +107,16 @@ export function createServer<Context>({
   const app: AnyElysia = new Elysia({ strictPath: true, handler: { standardHostname: false } })
     .headers(securityHeaders)
     .decorate('call', undefined as Call | undefined)
+    // Elysia would take the start of a bare path for the host.
+    .onRequest(({ request }) =>
+      request.url.startsWith('/') ? routeAs(withValidHost(request.url), request) : undefined,
+    )
     .onError(({ code, error, request, set, call = new Call(unmatched, request) }) => {
       if (code === 'NOT_FOUND') {
-        const url = plainUrl(request.url);
+        const sent = withValidHost(request.url);
+        const url = plainUrl(sent);
         // Decode only once: `%%31%31` would decode to `%11`, and that again.
-        if (url !== request.url && plainUrl(url) === url) {
-          const decoded = new Request(url, request);
-          received.set(decoded, request);
-          return app.fetch(decoded);
-        }
+        if (url !== sent && plainUrl(url) === url) return routeAs(url, request);
         const advice = new URL(url).pathname.endsWith('/')
           ? 'Remove the trailing slash, or add the missing ID.'
           : 'If an ID in the path contains a slash, encode it as %2F.';
