@@ -40,8 +40,9 @@ export function refuseReservedIds(
   const listed = new Set(reserved.slice(0, maxListed));
   return problem('object-owned', {
     detail:
-      'An objectId of the form ORG:ID:YEAR or ORG:ID:YEAR:CODE is reserved for the organization ORG, whether or not it ' +
-      `is in use. Begin the IDs in \`errors\` with ${JSON.stringify(`${document.org}:`)}, or give them another form.`,
+      'An objectId of the form ORG:ID:YEAR or ORG:ID:YEAR:CODE that begins with a domain name or contains a HIOS plan ID ' +
+      'is reserved for the organization ORG, whether or not it is in use. ' +
+      `Begin the IDs in \`errors\` with ${JSON.stringify(`${document.org}:`)}, or give them another form.`,
     errors: listNodes(tree, JSON.parse(document.body))
       .filter(({ id }) => listed.has(id))
       .map(({ pointer }) => ({

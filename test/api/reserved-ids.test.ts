@@ -35,7 +35,7 @@ const rename = (id: string) => ({
 });
 
 test("no write takes the IDs of another's import, or learns whether they are in use", async () => {
-  const id = `${owner}:P-1:2027`;
+  const id = `${owner}:99901TX0010001:2027`;
   const own = toPlan(org, unique());
   expect((await call('POST', '/v1/plans', { body: own, headers })).status).toBe(201);
   const [asPlan, asObject] = [toPlan(org, id), toPlan(org, own.objectId, `${id}:costs`)];
@@ -62,9 +62,9 @@ test("no write takes the IDs of another's import, or learns whether they are in 
 });
 
 test('a stored plan with reserved IDs can be edited and restored, but takes no others', async () => {
-  const id = `${owner}:P-2:2027`;
+  const id = `${owner}:99901TX0010002:2027`;
   const path = toPath(id);
-  const plan = toPlan(org, id, `${owner}:P-3:2027:costs`);
+  const plan = toPlan(org, id, `${owner}:99901TX0010003:2027:costs`);
   expect((await call('POST', '/v1/plans', { body: plan, headers: asAdmin })).status).toBe(201);
   const undo = (change: Response, headers: Record<string, string>) =>
     call('POST', `${path}/revisions/${change.headers.get('change-token')}/undo`, { headers });
@@ -73,7 +73,7 @@ test('a stored plan with reserved IDs can be edited and restored, but takes no o
   expect(line).toMatchObject({ outcome: 'unchanged' });
   const edited = { ...plan, planType: 'PPO' };
   expect((await call('PUT', path, { body: edited, headers: changing })).status).toBe(200);
-  expect((await call('PATCH', path, rename(`${owner}:P-4:2027:costs`))).status).toBe(409);
+  expect((await call('PATCH', path, rename(`${owner}:99901TX0010004:2027:costs`))).status).toBe(409);
   const renamed = await call('PATCH', path, rename(`${id}:costs`));
   expect(renamed.status).toBe(200);
   expect((await undo(renamed, changing)).status).toBe(200);
