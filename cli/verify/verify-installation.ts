@@ -1,5 +1,6 @@
-/** Takes a plan through its whole life, as a client of the API. That needs every process and every engine. */
+/** Takes a plan through its whole life, as a client of the API. It warns if the write bypassed the queue. */
 
+import { delay } from '../../src/lib/delay.ts';
 import { describeProblem } from '../../src/lib/describe-problem.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPlanPath } from '../../src/plan-files/revisions.ts';
@@ -7,6 +8,7 @@ import type { components } from '../../src/routes/generated/types.ts';
 import { type Print, seconds, table } from '../../src/terminal/print.ts';
 import { type Api, send } from '../import/api.ts';
 import { copySample, type Sample } from './sample.ts';
+import { findWriteRoute, type Timeline } from './write-route.ts';
 
 type Schemas = components['schemas'];
 type Headers = Readonly<Record<string, string>>;
@@ -15,15 +17,25 @@ export interface Verification {
   readonly api: Api;
   readonly org: string;
   readonly print: Print;
+  /** `print` by default. */
+  readonly warn?: Print;
   readonly signal: AbortSignal;
 }
 
 /** Longer than all retries of a request that waits for the index. */
 const stepMs = 90_000;
 const cleanUpMs = 10_000;
+/** A relay records its announcement once RabbitMQ has confirmed it, which can be after a consumer got it. */
+const confirmMs = 1_000;
 
 /** Prints each step, and returns a table of the queries' hits. Throws a ExplainedError that names the step that failed. */
-export async function verifyInstallation({ api, org, print, signal }: Verification): Promise<string> {
+export async function verifyInstallation({
+  api,
+  org,
+  print,
+  warn = print,
+  signal,
+}: Verification): Promise<string> {
   const sample = copySample(org, `verify-${crypto.randomUUID()}-`);
   const { objectId } = sample.plan;
   const step = async <Result>(name: string, needs: string, work: (trial: Trial) => Promise<Result>) => {
@@ -47,9 +59,13 @@ export async function verifyInstallation({ api, org, print, signal }: Verificati
   const created = await step('write a plan', 'the API, Redis, and a token with plans:write', (trial) =>
     trial.create(),
   );
-  const hits = await step('find it with eight queries', `${search}, and a token with plans:read`, (trial) =>
-    trial.find(created),
+  const { hits, route } = await step(
+    'find it with eight queries',
+    `${search}, and a token with plans:read`,
+    async (trial) => ({ hits: await trial.find(created), route: findWriteRoute(await trial.readTimeline()) }),
   );
+  if (route.isQueue) print(route.text);
+  else warn(`Warning: ${route.text}`);
   const changed = await step('change it', `Redis, ${search}`, (trial) => trial.change(created));
   await step('read its history', 'Elasticsearch and a history consumer', (trial) =>
     trial.readHistory(changed),
@@ -89,6 +105,19 @@ class Trial {
     const text = table([['query', 'hits', 'expected'], ...rows]);
     if (rows.every(([, hits, expected]) => hits === expected)) return text;
     throw new ExplainedError(`The hits are not as expected.\n${text}`);
+  }
+
+  /** Empty if the API, or a proxy in front of it, does not give it. */
+  async readTimeline(): Promise<Timeline> {
+    const read = () =>
+      this.#read<Schemas['Indexing']>('GET', `${this.#path}/indexing`, {}).then(
+        ({ timeline = {} }) => timeline,
+        (): Timeline => ({}),
+      );
+    const timeline = await read();
+    if (timeline.relayed !== undefined) return timeline;
+    await delay(confirmMs, this.#signal);
+    return await read();
   }
 
   async change({ ifMatch }: Written): Promise<Written> {

@@ -3,6 +3,7 @@ import { readList } from '../../local/api.ts';
 import { readEnd } from '../support/command.ts';
 import { api, token } from '../support/planbase.ts';
 import { unique } from '../support/plans.ts';
+import { openStack } from '../support/stack.ts';
 
 setDefaultTimeout(60_000);
 
@@ -31,7 +32,9 @@ async function verifyBehind(answer, scope = 'plans:read plans:write') {
 test('two runs at once pass every step, and leave no plan', async () => {
   const org = `verify-${unique()}.example`;
   for (const { code, output, errors } of await Promise.all([verify('--org', org), verify('--org', org)])) {
-    expect([code, errors, output.match(/: ok /g).length]).toEqual([0, '', 5]);
+    expect([code, output.match(/: ok /g).length]).toEqual([0, 5]);
+    // A busy machine may deliver late.
+    expect(output + errors).toMatch(/went through the queue.*Planbase works|A relay announced it/s);
     expect(output).toMatch(/copay greater than or equal to 1 +1 +1\n/);
   }
   expect(await readList({ url: api, token: await token({ org }) }, '/v1/plans')).toEqual([]);
@@ -77,4 +80,18 @@ test.each([
 test('names the scope that a token lacks', async () => {
   const { code, errors } = await verifyBehind(() => undefined, 'plans:read');
   expect([code, errors]).toEqual([1, expect.stringMatching(/"write a plan" failed.*403.*plans:write/)]);
+});
+
+test('warns without a relay, and does not say that Planbase works', async () => {
+  const stack = await openStack({ SWEEP_AFTER_MS: '500', SWEEP_EVERY_MS: '200' });
+  await using _ = { [Symbol.asyncDispose]: stack.stop };
+  const [{ url }] = await Promise.all(
+    ['api', 'search-consumer', 'history-consumer'].map((role) => stack.start(role)),
+  );
+  const { code, output, errors } = await verify('--url', url, '--token', await token());
+  expect([code, errors]).toEqual([
+    0,
+    expect.stringMatching(/^Warning: the write did not go through the queue/),
+  ]);
+  expect(output).not.toContain('Planbase works');
 });
