@@ -1,10 +1,13 @@
 import { createLocalJWKSet, errors, type JSONWebKeySet, type JWTVerifyGetKey } from 'jose';
 import { toReason } from '../lib/error-reason.ts';
+import { describeRefusedTls, isRefusingStatus } from '../lib/http-refusal.ts';
 import type { Logger } from '../lib/log.ts';
 
 /** The issuer, and how long its keys are used. */
 export interface IssuerKeysSettings {
   readonly issuer: string;
+  /** Where the issuer is set, if not in `AUTH_ISSUER`. */
+  readonly setting?: string | undefined;
   /** Older keys are fetched again in the background. */
   readonly refreshMs: number;
   /** Maximum age of keys while the issuer is unreachable. */
@@ -14,6 +17,11 @@ export interface IssuerKeysSettings {
 /** Tokens cannot be verified: the issuer is unreachable, or its keys are unusable. */
 export class KeysUnavailableError extends Error {
   override readonly name = 'KeysUnavailableError';
+}
+
+/** The issuer's address answers, but not as this issuer would. */
+class WrongIssuerError extends Error {
+  override readonly name = 'WrongIssuerError';
 }
 
 interface KeySet {
@@ -88,6 +96,20 @@ export class IssuerKeys {
     }
   };
 
+  /** Fetches the keys. Returns why that fails until an operator acts; undefined if it works. Rejects in an outage. */
+  async findRefusal(): Promise<string | undefined> {
+    try {
+      const keys = await fetchKeys(this.#settings.issuer);
+      if (keys.ids.size === 0) throw new WrongIssuerError(noKeys);
+      this.#replace(keys);
+      return undefined;
+    } catch (error) {
+      const refusal = describeRefusal(error, this.#settings.setting ?? 'AUTH_ISSUER');
+      if (refusal === undefined) throw error;
+      return refusal;
+    }
+  }
+
   async #current(): Promise<KeySet> {
     const { ageMs = Number.POSITIVE_INFINITY } = this;
     return this.#keys !== undefined && ageMs <= this.#settings.keepMs ? this.#keys : await this.#fetch();
@@ -149,13 +171,26 @@ async function findIn({ find }: KeySet, ...[header, token]: Parameters<JWTVerify
 
 const tokenErrors = [errors.JWKSNoMatchingKey, errors.JWKSMultipleMatchingKeys, errors.JOSENotSupported];
 
+const noKeys = 'The identity provider publishes no keys';
+
+function describeRefusal(error: unknown, setting: string): string | undefined {
+  const advice = `Check ${setting}.`;
+  if (error instanceof WrongIssuerError) return `${error.message}. ${advice}`;
+  if (error instanceof errors.JWKSInvalid) return `${noKeys}. ${advice}`;
+  if (error instanceof SyntaxError) return `The identity provider's answer is not JSON. ${advice}`;
+  // An outage of DNS has the code EAI_AGAIN.
+  if (error instanceof Error && 'code' in error && error.code === 'ENOTFOUND')
+    return `The identity provider's host name does not exist. ${advice}`;
+  return describeRefusedTls(error, 'The identity provider', setting);
+}
+
 async function fetchKeys(issuer: string): Promise<KeySet> {
   const sentMs = performance.now();
   const { jwks_uri } = await discover(issuer);
   const url = typeof jwks_uri === 'string' ? URL.parse(jwks_uri) : null;
-  if (url === null) throw new Error('The identity provider publishes no keys');
+  if (url === null) throw new WrongIssuerError(noKeys);
   if (issuer.startsWith('https:') && url.protocol !== 'https:')
-    throw new Error("The identity provider's keys are not served over https");
+    throw new WrongIssuerError("The identity provider's keys are not served over https");
   // createLocalJWKSet checks the shape.
   const set = (await fetchJson(url.href)) as JSONWebKeySet;
   const find = createLocalJWKSet(set);
@@ -182,14 +217,15 @@ export async function discover(issuer: string): Promise<IssuerMetadata> {
   const url = `${issuer.replace(/\/$/, '')}/.well-known/openid-configuration`;
   const metadata = ((await fetchJson(url)) ?? {}) as IssuerMetadata;
   // §4.3: the document must name the issuer whose URL was requested.
-  if (metadata.issuer !== issuer) throw new Error('The discovery document belongs to a different issuer');
+  if (metadata.issuer !== issuer)
+    throw new WrongIssuerError('The discovery document belongs to a different issuer');
   return metadata;
 }
 
 /** Fetches a JSON document of the issuer. Rejects on a status other than 2xx, and after three seconds. */
 export async function fetchJson(url: string): Promise<unknown> {
   const response = await fetch(url, { signal: AbortSignal.timeout(fetchTimeoutMs) });
-  if (!response.ok)
-    throw new Error(`The identity provider returned ${response.status} for ${new URL(url).pathname}`);
-  return await response.json();
+  if (response.ok) return await response.json();
+  const message = `The identity provider returned ${response.status} for ${new URL(url).pathname}`;
+  throw isRefusingStatus(response.status) ? new WrongIssuerError(message) : new Error(message);
 }

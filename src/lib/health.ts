@@ -1,4 +1,5 @@
 import type { Metrics } from '../metrics/metrics.ts';
+import { withValidHost } from './request-url.ts';
 
 /**
  * State of a role: `starting` until all of its engines have been reachable, `stopping` while it finishes its work after
@@ -13,26 +14,29 @@ const metricsType = 'text/plain; version=0.0.4';
  * Serves /livez, /readyz and /metrics on `hostname:port`, for roles without an API. Returns a function that stops the
  * server.
  *
- * @param refusal returns why the process refuses to work; undefined if it does not
+ * @param findReason returns why the process is not ready now, if it knows
  */
 export function serveHealth(
   hostname: string,
   port: number,
   state: () => RoleState,
   metrics: Metrics,
-  refusal: () => string | undefined = () => undefined,
+  findReason: () => string | undefined | Promise<string | undefined> = () => undefined,
 ): () => Promise<void> {
   const server = Bun.serve({
     hostname,
     port,
     async fetch(request) {
-      switch (new URL(request.url).pathname) {
+      switch (new URL(withValidHost(request.url)).pathname) {
         case '/livez':
           return Response.json({ status: 'ok' });
         case '/readyz': {
           const now = state();
           return Response.json(
-            { status: now === 'ready' ? 'ok' : now, detail: now === 'stopping' ? undefined : refusal() },
+            {
+              status: now === 'ready' ? 'ok' : now,
+              detail: now === 'starting' ? await findReason() : undefined,
+            },
             { status: now === 'ready' ? 200 : 503 },
           );
         }

@@ -5,11 +5,14 @@ import { readSiteConfig } from '../config/site.ts';
 import { type Config, sharedSettings } from '../config.ts';
 import { openSearch } from '../es/client.ts';
 import { watchLiveFields } from '../es/live-fields.ts';
+import { findNodeRefusal } from '../es/node-refusal.ts';
 import type { Limits } from '../handlers/context.ts';
 import { createCounts } from '../handlers/counts.ts';
 import { furtherFaults, handlers } from '../handlers/operations/all.ts';
+import { requireReady } from '../handlers/operations/health.ts';
 import { OpenCursors } from '../handlers/search/cursors.ts';
 import { checkEveryMs, delay } from '../lib/delay.ts';
+import { toReason } from '../lib/error-reason.ts';
 import { serveHealth } from '../lib/health.ts';
 import { SharedLimit } from '../limits/shared-limit.ts';
 import { IdentityGate } from '../maintenance/identity/identity-gate.ts';
@@ -34,9 +37,9 @@ import { readStoreId } from '../store/identity.ts';
 import { readGenerations } from '../store/indexing/generations.ts';
 import { RefillGuard } from '../store/indexing/refill.ts';
 import { Waits } from '../store/indexing/waits.ts';
-import { checkReadiness } from '../store/reads.ts';
 import { watchSharedSettings } from '../store/shared-settings.ts';
 import { untilUpgraded } from '../store/upgrade.ts';
+import { AccessCheck, type Dependency } from './access-check.ts';
 import { openAuthentication } from './authentication.ts';
 import { reportReady, type Telemetry, toState, untilAborted } from './role.ts';
 import { measureStore, untilPortIsShareable } from './shared-port.ts';
@@ -48,7 +51,7 @@ const searchTimeoutMs = 5_000;
  * The role `api`.
  *
  * joining    If other API processes listen on the port, the process waits until it is ready before it does, too.
- * serving    Ready once Redis answers and the cache is warm.
+ * serving    Ready once Redis answers, the cache is warm, and neither Elasticsearch nor an issuer refuses the process.
  * leaving    The process must stop. It is no longer ready, but serves as before for `shutdownGraceMs`, so that the load
  *            balancer notices before connections are refused. Answers ask their clients to close the connection.
  * draining   Accepts no more connections. Event streams and imports end with a reason, waits for the index end, and all
@@ -60,6 +63,8 @@ const searchTimeoutMs = 5_000;
 
 /** How often to check whether the process has become ready. */
 const readyPollMs = 100;
+/** How often to try a dependency that refuses the process. */
+const accessRetryMs = 2_000;
 
 /** Runs the role `api`. Returns after a clean stop. */
 export async function runApi(
@@ -102,6 +107,8 @@ export async function runApi(
   const limits = toLimits(config);
   const cursors = new OpenCursors(concurrencyLimit(config.searchCursors, config.searchCursorsPerOrg));
   const { keys, authenticate } = openAuthentication(config, logger, extractBearer);
+  const access = new AccessCheck(listDependencies(config, names, keys), logger);
+  const checking = access.run(accessRetryMs, stopping);
   const { publicOrg, trustedProxies } = config;
   const server = createServer({
     handlers,
@@ -110,6 +117,7 @@ export async function runApi(
       store,
       search,
       identity: gate,
+      access,
       feed,
       feedHeartbeatMs: config.feedHeartbeatMs,
       feedSlowMs: config.feedSlowMs,
@@ -163,18 +171,14 @@ export async function runApi(
   });
   const readStore = () => readStoreId(store);
   measureStore(metrics, readStore);
-  const isReady = async () =>
-    gate.refusal === undefined &&
-    (await checkReadiness(store).then(
-      () => true,
-      () => false,
-    ));
+  const findReason = () => requireReady({ store, identity: gate, access }).then(() => undefined, toReason);
+  const isReady = async () => (await findReason()) === undefined;
   let isServing = false;
   const state = () => toState(isServing && gate.refusal === undefined, stopping);
   const stopHealth =
     config.apiHealthPort === undefined
       ? undefined
-      : serveHealth(config.apiHost, config.apiHealthPort, state, metrics, () => gate.refusal);
+      : serveHealth(config.apiHost, config.apiHealthPort, state, metrics, findReason);
   const address = { hostname: config.apiHost, port: config.apiPort };
   const release = await untilPortIsShareable({ ...address, readStore, isReady }, stopping);
   if (!stopping.aborted) {
@@ -190,11 +194,22 @@ export async function runApi(
     await server.stop();
   }
   drained.abort();
-  await following;
+  await Promise.all([following, checking]);
   await search.close();
   blocking.disconnect();
   closeStore(store);
   await stopHealth?.();
+}
+
+function listDependencies(config: Config, names: Names, keys: readonly IssuerKeys[]): Dependency[] {
+  // Each URL has its own credentials and certificate.
+  const nodes = config.elasticsearchUrls.map((url) =>
+    openSearch([url], searchTimeoutMs, names, config.elasticsearchApiKey),
+  );
+  return [
+    ...nodes.map((node) => ({ name: 'Elasticsearch', findRefusal: () => findNodeRefusal(node) })),
+    ...keys.map((each) => ({ name: 'The identity provider', findRefusal: () => each.findRefusal() })),
+  ];
 }
 
 function toLimits(config: Config): Limits {

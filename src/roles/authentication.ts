@@ -12,10 +12,20 @@ export function openAuthentication(
   logger: Logger,
   extractToken: ExtractToken,
 ): { readonly keys: readonly IssuerKeys[]; readonly authenticate: Authenticate } {
+  const { authIssuer, authIssuers } = config;
+  const findSetting = (issuer: string) =>
+    issuer === authIssuer
+      ? undefined
+      : `entry ${authIssuers.findIndex((each) => each.issuer === issuer) + 1} of AUTH_ISSUERS`;
   const open = ({ issuer, audiences, orgClaim, orgs, grants }: Issuer): Trust => ({
     issuer,
     keys: new IssuerKeys(
-      { issuer, refreshMs: config.authKeysRefreshMs, keepMs: config.authKeysKeepMs },
+      {
+        issuer,
+        setting: findSetting(issuer),
+        refreshMs: config.authKeysRefreshMs,
+        keepMs: config.authKeysKeepMs,
+      },
       logger,
     ),
     audiences: audiences ?? [config.authAudience],
@@ -26,7 +36,6 @@ export function openAuthentication(
     maxLifetimeS: config.authTokenLifetimeS,
     clockToleranceS: config.authClockToleranceS,
   });
-  const { authIssuer, authIssuers } = config;
   const plain = { issuer: authIssuer, orgs: new Map(), grants: new Map() };
   const first = authIssuers.find(({ issuer }) => issuer === authIssuer) ?? plain;
   const others = authIssuers.filter(({ issuer }) => issuer !== authIssuer);

@@ -98,10 +98,10 @@ export async function runConsumerRole(
   const consumer = makeConsumer(deps);
   const gate = new IdentityGate(new StoreIdentity(store, search), logger);
   let isConsuming = false;
-  const refusal = () => gate.refusal;
-  const state = () => toState(isConsuming && gate.refusal === undefined && consumer.ready(), signal);
-  const stopHealth = serveHealth(config.apiHost, config.healthPort, state, metrics, refusal);
   const pause = new StallReporter(deps, name);
+  const findReason = () => pause.reason ?? gate.refusal;
+  const state = () => toState(isConsuming && gate.refusal === undefined && consumer.ready(), signal);
+  const stopHealth = serveHealth(config.apiHost, config.healthPort, state, metrics, findReason);
   const prepared = await retryUntilShutdown(pause, signal, async () => {
     await untilReady(store.redis, connectMs);
     await requireDurable(store);

@@ -48,29 +48,26 @@ export async function runRelay(
   const store = openStore(config, logger, names);
   const search = openSearch(config.elasticsearchUrls, searchTimeoutMs, names, config.elasticsearchApiKey);
   const gate = new IdentityGate(new StoreIdentity(store, search), logger);
-  const refusal = () => gate.refusal;
+  const pauses = measurePauses(metrics);
+  const pause = new StallReporter({ store, logger, pauses }, 'start');
+  const findReason = () => pause.reason ?? gate.refusal;
   const state = () => toState(isReady && gate.refusal === undefined, signal);
-  const stopHealth = serveHealth(config.apiHost, config.healthPort, state, metrics, refusal);
+  const stopHealth = serveHealth(config.apiHost, config.healthPort, state, metrics, findReason);
   watchDurability(store);
   watchSharedSettings(store, 'relay', sharedSettings(config));
   const blocking = openBlocking(config, logger);
   store.unreadable.meter = measureRedis(metrics, () => isConnected(store));
-  const pauses = measurePauses(metrics);
   const relaying = measureRelay(metrics, () => redisNowMs(store));
   const sweeping = measureSweeper(metrics);
   measurePipeline(metrics, store, sweeping.leading, config.streamBytes);
   const name = `relay-${crypto.randomUUID()}`;
-  const broker = await retryUntilShutdown(
-    new StallReporter({ store, logger, pauses }, 'start'),
-    signal,
-    async () => {
-      await untilReady(store.redis, connectMs);
-      await requireDurable(store);
-      await gate.checkIfReachable();
-      await deleteFormerQueues({ ...config, store });
-      return Broker.open({ ...config, names, logger, losses: lossesIn(store) });
-    },
-  );
+  const broker = await retryUntilShutdown(pause, signal, async () => {
+    await untilReady(store.redis, connectMs);
+    await requireDurable(store);
+    await gate.checkIfReachable();
+    await deleteFormerQueues({ ...config, store });
+    return Broker.open({ ...config, names, logger, losses: lossesIn(store) });
+  });
   if (broker !== undefined) {
     isReady = true;
     reportReady(logger, config.healthPort);

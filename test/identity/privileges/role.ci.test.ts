@@ -2,6 +2,7 @@ import { expect, test } from 'bun:test';
 import { encodeSteps, sendBulk } from '../../../src/es/bulk.ts';
 import { openSearch } from '../../../src/es/client.ts';
 import { addCopies, dropCopies, isLost } from '../../../src/es/copies.ts';
+import { findNodeRefusal } from '../../../src/es/node-refusal.ts';
 import { toRole } from '../../../src/es/privileges.ts';
 import { Names } from '../../../src/names.ts';
 import { makeFolder } from '../../support/at-end.ts';
@@ -101,4 +102,10 @@ test('a denied write names its cause, and is not a rejected plan', async () => {
 test('doctor names missing privileges and wrong credentials', async () => {
   expect(await checkWithDoctor({ NAME_PREFIX: 'other' })).toContain('create_doc on other-history');
   expect(await checkWithDoctor(withKey(btoa('no:key')))).toContain('rejected the credentials');
+});
+
+test('a new API process is refused with a wrong key, or one for other indices', async () => {
+  const attempt = (key) => findNodeRefusal(openSearch([url], 30_000, names, key));
+  expect(await attempt(btoa('no:key'))).toStartWith('Elasticsearch rejected the credentials. ');
+  expect(await attempt(await createKey(toRole('other')))).toContain('lacks an Elasticsearch privilege. ');
 });

@@ -1,0 +1,15 @@
+/** Tells the failures of a request that last until an operator acts from those of an outage. */
+import { describeRefusedCertificate } from './refused-certificate.ts';
+
+export const isRefusingStatus = (status: number): boolean =>
+  status >= 300 && status < 500 && ![408, 425, 429].includes(status);
+
+/** Like `describeRefusedCertificate`, for an error of `fetch` or one that it has caused. */
+export function describeRefusedTls(error: unknown, server: string, setting: string): string | undefined {
+  if (!(error instanceof Error)) return undefined;
+  if ('code' in error && error.code === 'EPROTO')
+    return `${server} does not accept TLS. Check the scheme and the port in ${setting}.`;
+  return (
+    describeRefusedCertificate(error, server, setting) ?? describeRefusedTls(error.cause, server, setting)
+  );
+}
