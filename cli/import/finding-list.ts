@@ -7,10 +7,11 @@ import { withoutVariant } from '../../src/plan/id.ts';
 import { findKind } from '../../src/plan/kind.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { toLabel } from '../../src/plan-files/decision.ts';
+import { findMaxPrinted } from './max-printed.ts';
 import { placeReport } from './report-path.ts';
 
-const maxPlans = 20;
-const maxFindingsOfPlan = 5;
+const maxPlans = findMaxPrinted(20);
+const maxFindingsOfPlan = findMaxPrinted(5);
 /** In characters. */
 const maxUnwritten = 500_000;
 

@@ -49,3 +49,31 @@ test.each(['operators', 'aws'])(
     await expect(admit(name, lax)).rejects.toThrow(/403.*violates PodSecurity/);
   },
 );
+
+test.each([true, false])(
+  'autoscaling keeps the running API pods, with --server-side=%p',
+  async (isServerSide) => {
+    const namespace = `scaled-${isServerSide}`;
+    await cluster.addNamespace(namespace);
+    const deployment = `/apis/apps/v1/namespaces/${namespace}/deployments/planbase-api`;
+    const release = ['planbase', chart, '--namespace', namespace, '--values', example('operators')];
+    async function upgrade(api: object, ...flags: string[]): Promise<number> {
+      const args = ['upgrade', '--install', ...release, `--server-side=${isServerSide}`, ...flags];
+      expect(await cluster.helm(args, { api })).toMatchObject({ code: 0 });
+      return (await cluster.call('GET', deployment)).spec.replicas;
+    }
+    const scaled = { autoscaling: { enabled: true } };
+    expect([await upgrade({ replicas: 4 }), await upgrade(scaled), await upgrade(scaled)]).toEqual([4, 4, 4]);
+
+    const scaleTo = (replicas) =>
+      cluster.call('PATCH', `${deployment}/scale?fieldManager=autoscaler`, { spec: { replicas } });
+    await scaleTo(6);
+    expect([await upgrade(scaled), await upgrade(scaled)]).toEqual([6, 6]);
+    await scaleTo(7);
+    expect(await cluster.helm(['rollback', 'planbase', '--namespace', namespace])).toMatchObject({ code: 0 });
+
+    // The guide's steps for a restore.
+    expect(await upgrade({ replicas: 0 }, ...(isServerSide ? ['--force-conflicts'] : []))).toBe(0);
+    expect(await upgrade(scaled)).toBe(2);
+  },
+);

@@ -146,3 +146,17 @@ test('Sentinels or a file can take the place of a required setting', async () =>
   };
   expect(await template({ settings })).toMatchObject({ code: 0 });
 });
+
+test('the job that fetches prints its findings', () => {
+  const { spec } = objects.find(({ metadata }) => metadata.name === 'planbase-fetch');
+  expect(spec.jobTemplate.spec.template.spec.containers[0].env).toContainEqual({
+    name: 'PLANBASE_FINDINGS',
+    value: 'print',
+  });
+});
+
+test("the example's RabbitMQ has the version that Compose has", () => {
+  const { spec } = find('RabbitmqCluster', parseObjects(readFileSync(example('engines'), 'utf8')));
+  const [, pinned] = /^RABBITMQ_VERSION=(.+)$/m.exec(read('compose/.env'));
+  expect(spec.image).toBe(`rabbitmq:${pinned}-management`);
+});

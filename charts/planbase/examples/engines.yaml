@@ -20,6 +20,8 @@ kind: RabbitmqCluster
 metadata: { name: broker }
 spec:
   replicas: 1
+  # Otherwise, the operator's version decides. See docs/upgrade.md#engine-versions before you change it.
+  image: rabbitmq:4.2-management
   rabbitmq:
     additionalConfig: |
       raft.wal_max_size_bytes = 64000000

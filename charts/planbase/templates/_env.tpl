@@ -70,6 +70,8 @@
 {{- if .isClient }}
   {{- $url := printf "http://%s-api:%d" (include "planbase.name" .root) (int $values.service.port) }}
   {{- $_ := set $variables "API_URL" ($variables.API_URL | default $url) }}
+  {{- /* The files of a job end with it. */}}
+  {{- $_ := set $variables "PLANBASE_FINDINGS" ($variables.PLANBASE_FINDINGS | default "print") }}
 {{- else }}
   {{- /* These come first, because $(NAME) only finds earlier variables. */}}
   {{- range $name, $source := $values.secrets }}

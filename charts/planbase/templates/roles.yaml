@@ -8,6 +8,10 @@ metadata:
 spec:
   {{- if not ($own.autoscaling).enabled }}
   replicas: {{ $own.replicas }}
+  {{- else }}
+  {{- with include "planbase.autoscaledReplicas" $ }}
+  replicas: {{ . }}
+  {{- end }}
   {{- end }}
   selector:
     matchLabels:

@@ -1,0 +1,6 @@
+/** Kubernetes keeps 10 MiB of a container's log by default. */
+const maxInLog = 5_000;
+
+/** Returns how many entries of a report to print. A job whose files end with it sets `PLANBASE_FINDINGS=print`. */
+export const findMaxPrinted = (onScreen: number): number =>
+  process.env['PLANBASE_FINDINGS'] === 'print' ? maxInLog : onScreen;
