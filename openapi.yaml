@@ -1848,8 +1848,9 @@ paths:
       tags: [operations]
       summary: Check readiness
       description: >-
-        Returns 200 if the process can serve requests. To become ready, it needs Redis. It then stays ready during a
-        Redis or Elasticsearch outage, because some requests still work: searches without Redis, and writes without
+        Returns 200 if the process can serve requests. To become ready, it needs Redis, and neither Elasticsearch nor
+        an identity provider may refuse it, as they do with a wrong key or URL. It then stays ready during a Redis or
+        Elasticsearch outage, because some requests still work: searches without Redis, and writes without
         Elasticsearch.
       security: []
       responses:
@@ -2312,8 +2313,8 @@ components:
       description: >-
         The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). An ID that another
         plan uses is rejected with 409 `object-owned`, as is an ID that another organization removed within the past
-        hour. So is a new ID of the form `ORG:ID:YEAR` or `ORG:ID:YEAR:CODE`, which imports make, unless `ORG` is your
-        organization or you have `plans:admin`.
+        hour. So is a new ID of the form `ORG:ID:YEAR` or `ORG:ID:YEAR:CODE`, which imports make, if it begins with a
+        domain name or contains a HIOS plan ID, unless `ORG` is your organization or you have `plans:admin`.
       example: 12xvxc345ssdsds-508
       x-index: { type: keyword }
     Position:

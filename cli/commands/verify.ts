@@ -12,8 +12,8 @@ export const verify = defineCommand(
   {
     purpose:
       'Writes the sample plan under new IDs, finds it with the eight queries, changes it, reads its history, and ' +
-      'deletes it. Names the step that fails. It changes no other plan, but its three revisions stay in the history ' +
-      'and appear in the feed.',
+      'deletes it. Names the step that fails, and warns if the write did not go through the queue. It changes no ' +
+      'other plan, but its three revisions stay in the history and appear in the feed.',
     options: {
       org: { value: 'ORG', text: "The plan's organization. Default: the one in the token." },
       ...apiOptions,
@@ -27,13 +27,18 @@ export const verify = defineCommand(
       if (!(cause instanceof ExplainedError)) throw cause;
       throw new ExplainedError(`The step "get a token" failed. ${cause.message}`, { cause });
     });
+    const warnings: string[] = [];
     const hits = await verifyInstallation({
       api: { url, newToken: async () => token, renewable: false },
       org: values.org ?? readOrg(token, env),
       print: console.log,
+      warn: (text) => warnings.push(text),
       signal: onInterrupt(),
     });
-    console.log(`\n${hits}\n\nPlanbase works at ${url}.`);
+    const verdict =
+      warnings.length === 0 ? `Planbase works at ${url}.` : `Every step passed at ${url}, with a warning.`;
+    console.log(`\n${hits}\n\n${verdict}`);
+    for (const text of warnings) console.error(text);
     return 0;
   },
 );

@@ -1,11 +1,12 @@
 import { appendFileSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
 import type { Line } from '../../src/json/lines.ts';
 import type { FailedLine } from './exchange.ts';
+import { findMaxPrinted } from './max-printed.ts';
 import { parsePlan } from './read-plans.ts';
 import { placeReport } from './report-path.ts';
 import type { Answer } from './sender.ts';
 
-const maxReasons = 3;
+const maxReasons = findMaxPrinted(3);
 const maxReadBytes = 64 * 1_048_576;
 
 /** Writes failed lines to a file, each with its problem. Creates the file only if a line fails. */

@@ -2,8 +2,9 @@ import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { count } from '../../src/lib/count.ts';
 import type { UnreadableCell } from '../../src/sheets/row.ts';
 import { describe } from '../../src/sheets/unreadable.ts';
+import { findMaxPrinted } from './max-printed.ts';
 
-const maxShown = 10;
+const maxShown = findMaxPrinted(10);
 
 /** Lists the cells that could not be used: all in a file, which is created for the first one, and some on the screen. */
 export class UnreadableCells {

@@ -33,9 +33,15 @@ export class StallReporter {
     this.#meter = pauses.part(part);
   }
 
+  /** The latest reason; undefined unless the part is stalled. */
+  get reason(): string | undefined {
+    return this.#current?.reason;
+  }
+
   /** Reports that the part has stalled, or is still stalled. */
   begin(reason: string): void {
     if (this.#current !== undefined) {
+      if (reason !== this.#current.reason) this.#logger.warn({ part: this.#part, reason }, 'still paused');
       this.#current.reason = reason;
       return;
     }

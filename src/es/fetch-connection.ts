@@ -60,7 +60,10 @@ export class FetchConnection extends BaseConnection {
     } catch (error) {
       if (isTooSlow) throw new errors.TimeoutError('Request timed out');
       if (signal?.aborted) throw new errors.RequestAbortedError('Request aborted');
-      throw new errors.ConnectionError(toReason(error));
+      throw new errors.ConnectionError(toReason(error), undefined, {
+        cause: error,
+        redaction: { type: 'remove' },
+      });
     } finally {
       clearTimeout(timer);
       signal?.removeEventListener('abort', end);

@@ -34,6 +34,8 @@ export interface Context extends Pick<Config, HandlerSettings> {
   readonly search: Search;
   /** Why this process refuses to use its engines; undefined while it does not refuse. */
   readonly identity: { readonly refusal: string | undefined };
+  /** Why Elasticsearch or an identity provider keeps this new process from becoming ready. */
+  readonly access: { readonly refusal: string | undefined };
   readonly feed: Feed;
   readonly markets: Markets;
   readonly waits: Waits;

@@ -18,5 +18,9 @@ export function describeRefusedCertificate(
     return `${engine}'s certificate is for another host. Use a host name from the certificate in ${setting}, or issue one that names every node.`;
   if (unknownAuthority.test(code))
     return `${engine}'s certificate is signed by an unknown CA. Set NODE_EXTRA_CA_CERTS to a file with that CA's certificate.`;
+  if (code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID')
+    return `${engine}'s certificate has expired or is not valid yet. Renew it, or correct this machine's clock.`;
+  if (/^(CERT_|INVALID_(CA|PURPOSE)$)/.test(code))
+    return `${engine}'s certificate is invalid (${code}). Issue a new one.`;
   return undefined;
 }

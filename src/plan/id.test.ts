@@ -31,17 +31,22 @@ test('a plan states its variant, or has it in its HIOS id', () => {
 });
 
 test.each([
-  ['b', 'a:P-1:2027', true],
-  ['b', 'a:P-1:2027:primary-care', true],
-  ['urn:b', 'urn:a:gold:2:2027:costs', true],
-  ['a', 'ab:P-1:2027', true],
-  ['a', 'a:gold:2:2027:costs', false],
-  ['urn:a', 'urn:a:P-1:2027', false],
-  ['b', 'P-1:2027', false],
-  ['b', 'P-1:2027:costs', false],
-  ['b', 'urn:plan:4711', false],
-  ['b', 'a:P-1:2027:Costs', false],
-  ['b', 'a:P-1:2027:costs:1', false],
+  ['b', 'a.example:P-1:2027', true],
+  ['b', 'Plans.A-1.example:P-1:2027:primary-care', true],
+  ['b', 'a:99901TX0010003:2027', true],
+  ['urn:b', 'urn:a:99901TX0010003-01:2027:costs', true],
+  ['a.co', 'a.com:P-1:2027', true],
+  ['a.example', 'a.example:gold:2:2027:costs', false],
+  ['urn:a', 'urn:a:99901TX0010003-01:2027', false],
+  ['b', '99901TX0010003-01:2027', false],
+  ['b', 'a.example:2027:costs', false],
+  ['b', 'a.example:plan:4711', false],
+  ['b', 'a.example:P-1:2027:Costs', false],
+  ['b', 'a.example:P-1:2027:costs:1', false],
+  ['b', 'urn:plan:2500', false],
+  ['b', 'p1:deductible:2000', false],
+  ['b', 'plan.v2:gold:2027', false],
+  ['b', 'urn:a.example:2027', false],
 ])('for the organization %s, %s is reserved: %p', (org, id, isReserved) => {
   expect(isReservedForOthers(org, id)).toBe(isReserved);
 });

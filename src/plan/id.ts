@@ -22,9 +22,17 @@ export function parseObjectId(objectId: string): PlanId | undefined {
 /** An imported plan's id, or that of one of its objects. The organization and the id in the file may both have colons. */
 const importedId = /^.[^:]*:.+:(?:19|2\d)\d\d(?::[a-z0-9][a-z0-9-]*)?$/s;
 
-/** Returns whether only the import of another organization than `org` can make this id, for a plan or an object in it. */
+const leadingDomain = /^(?:[\p{L}\d_-]+\.)+(?:\p{L}{2,}|xn--[a-z\d-]+):/u;
+const hiosPlanIdInside = /\b\d{5}[A-Z]{2}\d{7}\b/;
+
+/**
+ * Returns whether this id is kept for the imports of another organization than `org`. The form alone is not enough,
+ * because clients have ids of their own such as `urn:plan:2500`.
+ */
 export const isReservedForOthers = (org: string, objectId: string): boolean =>
-  !objectId.startsWith(`${org}:`) && importedId.test(objectId);
+  !objectId.startsWith(`${org}:`) &&
+  importedId.test(objectId) &&
+  (leadingDomain.test(objectId) || hiosPlanIdInside.test(objectId));
 
 /** Returns whether `plan` has the form of an imported plan's id, and `objectId` that of an object in it. */
 export const isPartOfImported = (plan: string, objectId: string): boolean =>

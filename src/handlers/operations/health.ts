@@ -17,11 +17,20 @@ export const getReadiness: Handlers<Context>['getReadiness'] = async (_request, 
     const detail = 'This instance is shutting down; use another.';
     return problem('stopping', { detail, headers: { 'retry-after': 1 } });
   }
-  const { refusal } = context.identity;
-  if (refusal !== undefined) throw new Failure('unavailable', refusal, { retryAfterS: 30 });
-  await checkReadiness(context.store);
+  await requireReady(context);
   return { status: 200, headers: {}, body: { status: 'ok' } };
 };
+
+/** Throws `Failure('unavailable')` with the reason why the process is not ready. */
+export async function requireReady({
+  store,
+  identity,
+  access,
+}: Pick<Context, 'store' | 'identity' | 'access'>): Promise<void> {
+  if (identity.refusal !== undefined) throw new Failure('unavailable', identity.refusal, { retryAfterS: 30 });
+  await checkReadiness(store);
+  if (access.refusal !== undefined) throw new Failure('unavailable', access.refusal, { retryAfterS: 2 });
+}
 
 /** `GET /metrics` */
 export const getMetrics: Handlers<Context>['getMetrics'] = async (_request, { metrics }) => ({
