@@ -8,7 +8,7 @@ import { toState } from '../../src/plan/states.ts';
 import { type PlanAtRevision, PlanTable } from '../../src/plan-files/table/plan-table.ts';
 import type { Chunks } from '../../src/sheets/decode.ts';
 import { onInterrupt } from '../../src/terminal/interrupt.ts';
-import { readExport } from '../import/api.ts';
+import { type ExportedPlan, readExport } from '../import/read-export.ts';
 import { PlanFile, parsePlan } from '../import/read-plans.ts';
 import { endLine, maxLineBytes } from '../import/sender.ts';
 import { userPath } from '../user-path.ts';
@@ -65,7 +65,7 @@ export const exportPlans = defineCommand(
     };
     await writeWhole(out, signal, async (path) => {
       const plans = table === undefined ? path : `${path}.plans`;
-      const lines = readExport(api, signal, table === undefined ? '' : '&hasRevisions=true');
+      const lines = readExport(api, signal, { hasRevisions: table !== undefined });
       await pipeline(chooseLines(lines, add), createWriteStream(plans));
       const read = () => readPlans(plans, signal);
       if (kind === 'xlsx' && table !== undefined) await Bun.write(path, await table.toWorkbook(read));
@@ -85,16 +85,17 @@ export const exportPlans = defineCommand(
 );
 
 /** Yields the lines whose plan is chosen. */
-async function* chooseLines(lines: Chunks, isChosen: (plan: PlanAtRevision) => boolean): Chunks {
-  for await (const line of lines) if (isChosen(parse(line))) yield endLine(line);
+async function* chooseLines(
+  lines: AsyncIterable<ExportedPlan>,
+  isChosen: (plan: PlanAtRevision) => boolean,
+): Chunks {
+  for await (const exported of lines) if (isChosen(exported)) yield endLine(exported.line);
 }
-
-const parse = (line: Uint8Array): PlanAtRevision => parsePlan(new TextDecoder().decode(line));
 
 async function* readPlans(path: string, signal: AbortSignal): AsyncGenerator<PlanAtRevision> {
   const file = new PlanFile(createReadStream(path), 0, maxLineBytes);
   for await (const { bytes } of file.lines()) {
     signal.throwIfAborted();
-    if (bytes !== undefined) yield parse(bytes);
+    if (bytes !== undefined) yield parsePlan(new TextDecoder().decode(bytes));
   }
 }

@@ -1,10 +1,7 @@
 import { readReason } from '../../src/lib/describe-problem.ts';
-import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { fetchWithRetries } from '../../src/lib/fetch-with-retries.ts';
 import { throwUnreachable } from '../../src/terminal/unreachable.ts';
-import { PlanFile } from './read-plans.ts';
-import { maxLineBytes } from './sender.ts';
 
 /** An API, and tokens for it. */
 export interface Api {
@@ -12,6 +9,20 @@ export interface Api {
   readonly newToken: () => Promise<string>;
   /** Whether `newToken` can replace an expired token. */
   readonly renewable: boolean;
+}
+
+/** The token does not permit a request. Unlike an outage, that does not pass. */
+export class DeniedError extends ExplainedError {}
+
+export const isDenied = ({ status }: Response): boolean => status === 401 || status === 403;
+
+export async function toRefusal(
+  { url }: Pick<Api, 'url'>,
+  path: string,
+  response: Response,
+): Promise<ExplainedError> {
+  const message = `${url}${path} responded ${response.status}: ${await readReason(response)}`;
+  return isDenied(response) ? new DeniedError(message) : new ExplainedError(message);
 }
 
 /** Sends a GET request. Throws a ExplainedError unless it succeeds, or has one of the expected statuses. */
@@ -28,7 +39,7 @@ export async function get(
     return throwUnreachable(url, cause);
   });
   if (response.ok || expected.includes(response.status)) return response;
-  throw new ExplainedError(`${url}${path} responded ${response.status}: ${await readReason(response)}`);
+  throw await toRefusal({ url }, path, response);
 }
 
 /** Sends a request that is safe to repeat, again during short outages. Throws a ExplainedError if nothing responds. */
@@ -53,19 +64,4 @@ export function send(
     giveUp: ({ response, cause }) => response ?? throwUnreachable(api.url, cause),
     signal,
   });
-}
-
-/** Yields the lines of an export without its marks. Throws a ExplainedError if it is incomplete. */
-export async function* readExport(api: Api, signal: AbortSignal, query = ''): AsyncGenerator<Uint8Array> {
-  const { body } = await get(api, `/v1/exports?hasMarks=true${query}`, signal);
-  const file = new PlanFile(body ?? new Blob().stream(), 0, maxLineBytes);
-  try {
-    for await (const { bytes } of file.lines()) if (bytes !== undefined) yield bytes;
-  } catch (cause) {
-    signal.throwIfAborted();
-    throw new ExplainedError(`The export was interrupted: ${toReason(cause)}. Run the command again.`, {
-      cause,
-    });
-  }
-  if (!file.isComplete) throw new ExplainedError('The export is incomplete. Run the command again.');
 }

@@ -74,7 +74,8 @@ export class Declarer {
       );
       return false;
     }
-    if (response.status !== 404) {
+    // Once the API has taken a declaration, a 404 comes from a proxy that has lost it.
+    if (response.status !== 404 || this.token !== undefined) {
       const reason = await readReason(response);
       throw new ExplainedError(
         `The market ${market.state} ${market.planYear} could not be declared: ${reason}`,

@@ -1,4 +1,3 @@
-import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { StoredPlans } from '../../src/plan-files/decision.ts';
 import { type MarketName, toMarketPath } from '../../src/plan-files/declarations.ts';
@@ -6,8 +5,9 @@ import { isFromCms } from '../../src/plan-files/imported-plan.ts';
 import type { StoredPlan } from '../../src/plan-files/layout.ts';
 import { Revisions } from '../../src/plan-files/revisions.ts';
 import type { components } from '../../src/routes/generated/types.ts';
-import { type Api, get, readExport, send } from './api.ts';
+import { type Api, DeniedError, get, isDenied, send, toRefusal } from './api.ts';
 import { toCanonicalText } from './plan-text.ts';
+import { readExport } from './read-export.ts';
 
 type Schemas = components['schemas'];
 
@@ -57,7 +57,7 @@ export class ExportedPlans implements StoredPlans {
       await this.#load();
       return true;
     } catch (error) {
-      if (error instanceof ExplainedError) return false;
+      if (error instanceof DeniedError) return false;
       throw error;
     }
   }
@@ -83,7 +83,9 @@ export class ExportedPlans implements StoredPlans {
     const response = await send(this.#api, 'GET', toMarketPath(market), undefined, this.#signal);
     if (response.ok) return (await response.json()) as Schemas['MarketDeclaration'];
     // With 400, no market can have such a name.
-    return response.status === 400 || response.status === 404 ? {} : undefined;
+    if (response.status === 400 || response.status === 404) return {};
+    if (isDenied(response)) return undefined;
+    throw await toRefusal(this.#api, toMarketPath(market), response);
   }
 
   async *list(): AsyncGenerator<StoredPlan> {
@@ -111,8 +113,8 @@ export class ExportedPlans implements StoredPlans {
 
   async #readAll(): Promise<ReadonlyMap<string, Stored>> {
     const plans = new Map<string, Stored>();
-    for await (const line of readExport(this.#api, this.#signal, '&hasRevisions=true')) {
-      const { revision, plan } = JSON.parse(new TextDecoder().decode(line)) as Schemas['PlanAtRevision'];
+    const exported = readExport(this.#api, this.#signal, { hasRevisions: true });
+    for await (const { plan, revision = 0, line } of exported) {
       const summary = plan._org === this.#org ? summarize(plan) : undefined;
       plans.set(plan.objectId, {
         revision,

@@ -1,11 +1,12 @@
 import { Fingerprints, settleSources } from '../../src/plan/rating/fingerprint.ts';
 import { toPlanCard } from '../../src/plan/rating/rate-card.ts';
-import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
+import type { MarketDeclaration } from '../../src/plan/types.ts';
 import { getOrAdd } from '../../src/plan-files/cms/values.ts';
 import { toMarketPath } from '../../src/plan-files/declarations.ts';
 import { ApiTarget } from '../drugs/api-target.ts';
-import { type Api, get, readExport } from '../import/api.ts';
+import { type Api, get } from '../import/api.ts';
 import { PlanChecks } from '../import/plan-checks.ts';
+import { readExport } from '../import/read-export.ts';
 import type { Edition } from './edition.ts';
 
 /** Adds the current plans of the edition's organization, what it has declared, and its drug data. Throws a ExplainedError. */
@@ -14,8 +15,7 @@ export async function addStore(edition: Edition, api: Api, signal: AbortSignal):
   const checks = new PlanChecks(undefined);
   const byYear = new Map<number | undefined, Fingerprints>();
   const fingerprintsOf = (planYear?: number) => getOrAdd(byYear, planYear, () => new Fingerprints());
-  for await (const line of readExport(api, signal)) {
-    const plan: Plan = JSON.parse(new TextDecoder().decode(line));
+  for await (const { plan } of readExport(api, signal)) {
     // An operator's export has the plans of all organizations.
     if (plan._org !== org) continue;
     edition.addPlan(plan);

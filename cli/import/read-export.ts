@@ -1,0 +1,122 @@
+/** Reads all plans of an API, through short outages and while others write. */
+
+import { canonical } from '../../src/json/canonical.ts';
+import { readLines } from '../../src/json/lines.ts';
+import { delay } from '../../src/lib/delay.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import type { PlanAtRevision } from '../../src/plan-files/table/plan-table.ts';
+import type { components } from '../../src/routes/generated/types.ts';
+import { type Api, send, toRefusal } from './api.ts';
+
+type Schemas = components['schemas'];
+
+export interface ExportedPlan extends PlanAtRevision {
+  /** The line of the export, with the plan in its canonical form. */
+  readonly line: Uint8Array;
+}
+
+/** How often in a row a response may break off, or bring nothing new. */
+const maxAttempts = 5;
+const retryDelayMs = 300;
+
+/**
+ * Yields every plan once, as it was at some moment of the export. Throws an ExplainedError rather than leave one out.
+ *
+ * @param hasRevisions whether plans and their lines come with their revision
+ */
+export async function* readExport(
+  api: Api,
+  signal: AbortSignal,
+  { hasRevisions = false } = {},
+): AsyncGenerator<ExportedPlan> {
+  const seen = new Set<string>();
+  for await (const exported of new Export(api, signal, hasRevisions).read()) {
+    if (seen.has(exported.plan.objectId)) continue;
+    seen.add(exported.plan.objectId);
+    yield exported;
+  }
+}
+
+class Export {
+  readonly #api: Api;
+  readonly #signal: AbortSignal;
+  readonly #hasRevisions: boolean;
+  /** Where the export continues. */
+  #mark: Schemas['ExportMark'] | undefined;
+  /** Where the changes continue. */
+  #since: string | null = null;
+  #attempts = 0;
+
+  constructor(api: Api, signal: AbortSignal, hasRevisions: boolean) {
+    this.#api = api;
+    this.#signal = signal;
+    this.#hasRevisions = hasRevisions;
+  }
+
+  /** May yield a plan repeatedly. */
+  async *read(): AsyncGenerator<ExportedPlan> {
+    while (!this.#mark?.complete) yield* this.#attempt(this.#readPlans());
+    // The API leaves out a plan that changes before its turn. The changes up to now have it.
+    const { headers } = await this.#request('HEAD', '/v1/exports');
+    const newest = Number(headers.get('change-token'));
+    while (Number(this.#since) < newest) yield* this.#attempt(this.#readChanges());
+  }
+
+  async *#readPlans(): AsyncGenerator<ExportedPlan> {
+    const query = new URLSearchParams({
+      hasMarks: 'true',
+      ...(this.#hasRevisions && { hasRevisions: 'true' }),
+      ...(this.#mark && { from: this.#mark.token }),
+    });
+    const { body, headers } = await this.#request('GET', `/v1/exports?${query}`);
+    this.#since ??= headers.get('change-token');
+    const reader = (body ?? new Blob().stream()).getReader();
+    const decoder = new TextDecoder();
+    for await (const { bytes: line = new Uint8Array() } of readLines(reader, Number.POSITIVE_INFINITY)) {
+      const value: Schemas['ExportLine'] = JSON.parse(decoder.decode(line));
+      if ('token' in value) this.#mark = value;
+      else yield 'plan' in value ? { ...value, line } : { plan: value, line };
+    }
+  }
+
+  async *#readChanges(): AsyncGenerator<ExportedPlan> {
+    const response = await this.#request('GET', `/v1/changes?since=${this.#since}`);
+    // The API returns what the contract says.
+    const { items } = (await response.json()) as Schemas['Changes'];
+    for (const { revision, plan } of items) {
+      if (plan === null) continue;
+      const text = this.#hasRevisions
+        ? `{"revision":${revision},"plan":${canonical(plan)}}`
+        : canonical(plan);
+      yield { plan, revision, line: Buffer.from(text) };
+    }
+    this.#since = response.headers.get('change-token') ?? this.#since;
+  }
+
+  /** Passes on the plans of one response, as far as it arrives. Throws once too many have brought no progress. */
+  async *#attempt(plans: AsyncIterable<ExportedPlan>): AsyncGenerator<ExportedPlan> {
+    const before = this.#position;
+    let cause: unknown;
+    try {
+      yield* plans;
+    } catch (error) {
+      this.#signal.throwIfAborted();
+      if (error instanceof ExplainedError) throw error;
+      cause = error;
+    }
+    this.#attempts = this.#position === before ? this.#attempts + 1 : 0;
+    if (this.#attempts === maxAttempts)
+      throw new ExplainedError('The export is incomplete. Run the command again.', { cause });
+    if (this.#attempts > 0) await delay(retryDelayMs, this.#signal);
+  }
+
+  get #position(): string {
+    return this.#mark?.complete ? `since ${this.#since}` : `from ${this.#mark?.token}`;
+  }
+
+  async #request(method: string, path: string): Promise<Response> {
+    const response = await send(this.#api, method, path, undefined, this.#signal);
+    if (!response.ok) throw await toRefusal(this.#api, path, response);
+    return response;
+  }
+}

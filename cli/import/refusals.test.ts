@@ -1,0 +1,39 @@
+/** An import does without what its token or an older API cannot do, but never takes a failure for that. */
+
+import { afterAll, expect, test } from 'bun:test';
+import { toWithdrawal } from '../../src/plan-files/declarations.ts';
+import { Declarer } from './declarer.ts';
+import { ExportedPlans } from './exported-plans.ts';
+
+let status = 200;
+const server = Bun.serve({
+  hostname: '127.0.0.1',
+  port: 0,
+  fetch: () => Response.json({}, { status, headers: { 'change-token': '1' } }),
+});
+afterAll(() => server.stop(true));
+const api = { url: server.url.origin, newToken: async () => 'token', renewable: false };
+const { signal } = new AbortController();
+const market = { org: 'example.com', state: 'TX', planYear: 2027 };
+
+test('a token that may only write skips the comparison with the stored market', async () => {
+  status = 403;
+  const stored = new ExportedPlans(api, signal);
+  expect([await stored.isReadable(), await stored.readDeclaration(market)]).toEqual([false, undefined]);
+});
+
+test('a failure does not skip it', async () => {
+  status = 500;
+  const stored = new ExportedPlans(api, signal);
+  await expect(stored.isReadable()).rejects.toThrow('responded 500');
+  await expect(stored.readDeclaration(market)).rejects.toThrow('responded 500');
+});
+
+test('after a withdrawal, a 404 does not pass for an API without declarations', async () => {
+  const declarer = new Declarer(api, signal, { say() {} });
+  status = 200;
+  await declarer.withdraw(toWithdrawal(market));
+  status = 404;
+  declarer.add({ market, body: { benchmarkPlans: [] } });
+  await expect(declarer.declareAll([])).rejects.toThrow('could not be declared');
+});
