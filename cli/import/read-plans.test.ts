@@ -88,3 +88,7 @@ test.each([
 ])('says what is wrong with %s', async (_, bytes, message) => {
   await expect(read(bytes)).rejects.toThrow(message);
 });
+
+test('a comma on a line of its own is no plan', async () => {
+  expect(parse(await read(utf8(lines.join('\n ,\n'))))).toEqual(plans);
+});

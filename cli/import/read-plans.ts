@@ -7,6 +7,7 @@ import { splitJson } from './split-json.ts';
 /** How much of a file may show how its plans are written. */
 const maxBeginning = 1_048_576;
 const comma = 0x2c;
+const isBlank = (byte: number): boolean => ' \t\r'.includes(String.fromCharCode(byte));
 const lineFeed = Uint8Array.of(0x0a);
 
 /** The plans of a file, as lines that the API accepts. */
@@ -28,14 +29,9 @@ export class PlanFile {
     this.#maxBytes = maxBytes;
   }
 
-  /** Whether the file is an export with marks and its end. Known when all lines were read. */
-  get isComplete(): boolean {
-    return this.#lastMark?.complete === true;
-  }
-
   /** Whether the file is an export with marks that lacks its end. Known when all lines were read. */
   get isCut(): boolean {
-    return this.#lastMark !== undefined && !this.isComplete;
+    return this.#lastMark !== undefined && this.#lastMark.complete !== true;
   }
 
   /**
@@ -57,6 +53,8 @@ export class PlanFile {
         : splitJson(rest, this.#maxBytes);
     for await (const line of lines) {
       const bytes = line.bytes?.at(-1) === comma ? line.bytes.subarray(0, -1) : line.bytes;
+      // A comma on a line of its own leaves a blank line, which the API would not answer.
+      if (bytes?.every(isBlank)) continue;
       if (!this.#isMark(bytes)) yield { ...line, bytes };
     }
   }

@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { readLines } from '../../src/json/lines.ts';
 import { toLines } from './lines.ts';
 import { sendAll } from './send-all.ts';
 import { Sender } from './sender.ts';
@@ -78,6 +79,7 @@ test('a resumed import also sends the changed plans before its position', async 
 
 test.each([
   [429, true],
+  [502, true],
   [503, true],
   [403, false],
 ])('after %i, an import sends its lines again: %p', async (status, isRepeated) => {
@@ -127,4 +129,30 @@ test('a token that expires is renewed, and a line that is too long fails in its 
     [201, 413, 200],
     '10',
   ]);
+});
+
+const created = (line: number) => ({ line, status: 201 });
+
+test.each([
+  ['later lines succeed after a 503', [created(1), { line: 2, status: 503 }, created(3)]],
+  ['the API has waited too long', [created(1), { line: 2, status: 408 }]],
+  ['a result is missing', [created(1), created(3)]],
+  ['a result comes twice', [created(1), created(1), created(2)]],
+])('sends all lines from the first open one again if %s', async (_, first) => {
+  const received: string[] = [];
+  await using api = Bun.serve({
+    hostname: '127.0.0.1',
+    port: 0,
+    async fetch(request) {
+      received.push(await request.text());
+      const answers = received.length === 1 ? first : [created(1), created(2)];
+      return new Response(answers.map((answer) => `${JSON.stringify(answer)}\n`).join(''));
+    },
+  });
+  const sender = new Sender(readLines(new Blob(['a\nb\nc']).stream().getReader(), 10), () => {});
+  await sendAll(
+    sender,
+    connect(api, () => {}),
+  );
+  expect([received, sender.answered]).toEqual([['a\nb\nc\n', 'b\nc\n'], 3]);
 });

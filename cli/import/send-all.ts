@@ -1,4 +1,5 @@
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { outageStatuses } from '../../src/lib/fetch-with-retries.ts';
 import { untilAborted } from '../../src/terminal/interrupt.ts';
 import type { Sender, SessionEnd, Target } from './sender.ts';
 
@@ -57,6 +58,6 @@ export async function sendAll(
 
 /** Whether a retry is pointless. */
 function isFinal(end: SessionEnd, renewable: boolean): boolean {
-  if (end.kind !== 'ended' || end.status === 503 || end.status === 429) return false;
+  if (end.kind !== 'ended' || outageStatuses.includes(end.status)) return false;
   return end.status !== 401 || !renewable;
 }

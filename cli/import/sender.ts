@@ -1,10 +1,13 @@
 import type { Line } from '../../src/json/lines.ts';
 import { readReason } from '../../src/lib/describe-problem.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
+import { resendStatuses } from '../../src/lib/fetch-with-retries.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 
 /** The answer to one line: from the API, or from the command if the line is not sent. */
 export interface Answer {
+  /** The line's number in its request, not in the file. */
+  readonly line?: number;
   readonly objectId?: string;
   readonly status: number;
   readonly etag?: string;
@@ -39,6 +42,14 @@ export type SessionEnd =
   | { readonly kind: 'ended'; readonly status: number; readonly detail: string }
   | { readonly kind: 'broken'; readonly detail: string };
 
+/** What the request and the response of one session share. */
+interface Session {
+  /** The number that each line has in the request, which counts blank lines, too. */
+  readonly numbers: WeakMap<ImportLine, number>;
+  /** Set by the first answer that asks for its line again. The request then ends. */
+  end?: SessionEnd;
+}
+
 /** Far longer than the API accepts. Longer lines are neither kept in memory nor sent. */
 export const maxLineBytes = 8 * 1_048_576;
 /** Maximum number of lines that are read but not answered; more than the API processes at the same time. */
@@ -56,6 +67,9 @@ const tooLong: Answer = {
 /**
  * Sends lines in sessions of one request each, and reports every answer in order. It keeps the unanswered lines, so
  * that the next session can send them again if one breaks.
+ *
+ * The API writes many lines at a time, so lines after one that the store could not take may still succeed. Their answers
+ * do not count: they are sent again after that line, which keeps the writes of one plan in their order.
  */
 export class Sender {
   readonly #lines: AsyncIterator<ImportLine>;
@@ -86,6 +100,7 @@ export class Sender {
   ): Promise<SessionEnd> {
     this.hasResponse = false;
     const ended = new AbortController();
+    const session: Session = { numbers: new WeakMap() };
     try {
       const response = await fetch(`${url}/v1/imports?existing=${existing}&hasToken=true`, {
         method: 'POST',
@@ -95,13 +110,13 @@ export class Sender {
           ...(isStrict && { prefer: 'handling=strict' }),
           ...(reason && { 'change-reason': reason }),
         },
-        body: this.#body(ended),
+        body: this.#body(ended, session),
         signal: AbortSignal.any([signal, ended.signal]),
       });
       if (response.status !== 200) {
         return { kind: 'ended', status: response.status, detail: await readReason(response) };
       }
-      return await this.#readAnswers(response);
+      return await this.#readAnswers(response, session);
     } catch (error) {
       if (this.#failure !== undefined) throw this.#failure.error;
       return { kind: 'broken', detail: toReason(error) };
@@ -116,9 +131,8 @@ export class Sender {
     if (Number(token ?? 0) > Number(this.token ?? 0)) this.token = token;
   }
 
-  async #readAnswers(response: Response): Promise<SessionEnd> {
+  async #readAnswers(response: Response, session: Session): Promise<SessionEnd> {
     const decoder = new TextDecoder();
-    let end: SessionEnd | undefined;
     let rest = '';
     for await (const chunk of response.body ?? []) {
       this.hasResponse = true;
@@ -129,23 +143,29 @@ export class Sender {
         if (text === '') continue;
         // `ImportLine` in the contract, and at the end `ImportToken`.
         const answer = JSON.parse(text) as Answer | { readonly token: string };
-        if ('token' in answer) {
-          this.keepToken(answer.token);
-          continue;
-        }
-        if (answer.status === 401 || answer.status === 408 || answer.status === 503) {
-          // Only the token may follow.
-          end ??= { kind: 'ended', status: answer.status, detail: answer.problem?.detail ?? '' };
-          continue;
-        }
-        this.#completeUnsent();
-        this.#complete(answer);
+        if ('token' in answer) this.keepToken(answer.token);
+        else if (session.end === undefined) this.#take(answer, session);
       }
     }
-    if (end !== undefined) return end;
+    if (session.end !== undefined) return session.end;
     this.#completeUnsent();
     if (this.#sourceEnded && this.#pending.length === 0) return { kind: 'complete' };
     return { kind: 'broken', detail: 'the response ended before all lines were answered' };
+  }
+
+  /** Completes the first pending line with its answer, or ends the session at this line. */
+  #take(answer: Answer, session: Session): void {
+    const { line, status, problem } = answer;
+    if (resendStatuses.includes(status)) {
+      session.end = { kind: 'ended', status, detail: problem?.detail ?? '' };
+      this.#report();
+      return;
+    }
+    this.#completeUnsent();
+    const due = this.#pending[0] && session.numbers.get(this.#pending[0]);
+    if (due === undefined || (line ?? due) !== due)
+      throw new Error('the results do not match the lines that were sent');
+    this.#complete(answer);
   }
 
   /** Completes the leading lines that are not sent. */
@@ -171,17 +191,20 @@ export class Sender {
   }
 
   /** Streams the pending lines, then new ones from the source. Waits while too many are pending. */
-  #body(ended: AbortController): ReadableStream<Uint8Array<ArrayBuffer>> {
+  #body(ended: AbortController, session: Session): ReadableStream<Uint8Array<ArrayBuffer>> {
     // A resumed import numbers the plans before its position with zero and below.
     let sentUpTo = Number.NEGATIVE_INFINITY;
+    let sent = 0;
     return new ReadableStream(
       {
         pull: async (controller) => {
           try {
             while (!ended.signal.aborted) {
+              if (session.end !== undefined) return ifOpen(() => controller.close());
               const next = this.#pending.find(({ number }) => number > sentUpTo);
               if (next !== undefined) {
                 sentUpTo = next.number;
+                session.numbers.set(next, ++sent);
                 this.#completeUnsent();
                 // The API skips a blank line, but sees that the import has not stalled.
                 return ifOpen(() => controller.enqueue(endLine(next.bytes ?? new Uint8Array())));

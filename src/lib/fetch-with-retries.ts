@@ -1,7 +1,9 @@
 /** How the command line and the page get through a short outage of the API. */
 
 const defaultDelaysMs = [250, 500, 1_000, 2_000, 4_000, 8_000];
-const outageStatuses = [408, 429, 502, 503, 504];
+export const outageStatuses: readonly number[] = [408, 429, 502, 503, 504];
+/** The first result of an import with one of these asks for its line and all later ones again, whatever their results. */
+export const resendStatuses: readonly number[] = [401, 408, 503];
 
 /** A request that is safe to repeat. */
 export interface Repeatable<Value> {

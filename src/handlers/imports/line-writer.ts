@@ -15,6 +15,9 @@ import type { PendingAnswer } from './window.ts';
 
 type Answer = components['schemas']['ImportLine'];
 
+/** Earlier lines may still be in flight, and fail. */
+const resend = 'Continue the import from this line, or from the first earlier one with status 503.';
+
 /** Parameters of one import. */
 export interface ImportOptions {
   readonly context: Context;
@@ -69,22 +72,22 @@ export class LineWriter {
   #findEnd() {
     if (this.#options.context.closing.aborted) {
       return problem('unavailable', {
-        detail: 'The server is shutting down. Continue the import from this line.',
+        detail: `The server is shutting down. ${resend}`,
       });
     }
     if (this.#options.isIdle()) {
       return problem('stalled', {
-        detail: 'The client sent nothing for too long. Continue the import from this line.',
+        detail: `The client sent nothing for too long. ${resend}`,
       });
     }
     if (this.#refusal !== undefined) {
       return problem('unavailable', {
-        detail: `${this.#refusal} Continue the import from this line.`,
+        detail: `${this.#refusal} ${resend}`,
       });
     }
     if (this.#options.principal.expiresAtS * 1_000 > Date.now()) return undefined;
     return problem('invalid-token', {
-      detail: 'The token has expired. Continue the import from this line with a new one.',
+      detail: `The token has expired, so get a new one. ${resend}`,
     });
   }
 

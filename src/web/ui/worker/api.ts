@@ -1,7 +1,7 @@
 import { canonical } from '../../../json/canonical.ts';
 import { readReason } from '../../../lib/describe-problem.ts';
 import { ExplainedError } from '../../../lib/explained-error.ts';
-import { fetchWithRetries } from '../../../lib/fetch-with-retries.ts';
+import { fetchWithRetries, resendStatuses } from '../../../lib/fetch-with-retries.ts';
 import type { Plan } from '../../../plan/types.ts';
 import type { StoredPlans } from '../../../plan-files/decision.ts';
 import { type Declaration, type MarketName, toMarketPath } from '../../../plan-files/declarations.ts';
@@ -90,9 +90,9 @@ export class FilesApi {
       const texts = (await response.text()).split('\n').filter(Boolean);
       const answers = texts.map((text) => JSON.parse(text) as Schemas['ImportLine']);
       if (answers.at(-1)?.status === 401) throw new SignedOutError('You are signed out.');
-      // After a line with one of these statuses, the API processes no further lines.
       const isWhole =
-        answers.length === lines.length && !answers.some(({ status }) => [408, 503].includes(status));
+        answers.length === lines.length &&
+        answers.every(({ line, status }, index) => line === index + 1 && !resendStatuses.includes(status));
       return isWhole ? answers : undefined;
     };
     return await this.request('/v1/imports?existing=replace', read, {
