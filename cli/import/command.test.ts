@@ -536,6 +536,14 @@ test('an interrupted import continues, but starts again for another organisation
   expect(listIds()).toContain('example.com:R:2026');
 });
 
+test('an interrupted import starts again if the store was emptied', async () => {
+  maxLines = 1;
+  expect(await run(table)).toMatchObject({ code: 1 });
+  history.clear();
+  maxLines = Number.POSITIVE_INFINITY;
+  expect([(await run()).code, stored().length]).toEqual([0, 2]);
+});
+
 test('an API without market declarations gets the plans', async () => {
   const silver =
     'plan,planYear,planType,state,metalLevel,validFrom,deductible,benefit,covered\nP,2026,PPO,TX,Silver,2026-01-01,0,X-ray,yes';

@@ -2,7 +2,9 @@ import { createHash } from 'node:crypto';
 import { readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Instance, makeFolder } from '../../local/instance.ts';
-import type { Target } from './sender.ts';
+import { toPlanPath } from '../../src/plan-files/revisions.ts';
+import { type Api, isDenied, send } from './api.ts';
+import { type Answer, readRevision, type Target } from './sender.ts';
 
 /** The progress of an import. */
 export interface Position {
@@ -14,6 +16,8 @@ export interface Position {
   readonly failedBytes: number;
   /** Number of lines by outcome. */
   readonly outcomes: Readonly<Record<string, number>>;
+  /** The newest revision among the completed lines, which shows whether the store still has them. */
+  readonly newest?: { readonly objectId: string; readonly revision: number } | undefined;
 }
 
 export const beginning: Position = { offset: 0, lines: 0, failedBytes: 0, outcomes: {} };
@@ -51,6 +55,25 @@ export function openJournal(
     /** Deletes the saved position. */
     remove: () => rmSync(file, { force: true }),
   };
+}
+
+/** Returns `newest` for the position after this answer. */
+export function findNewest({ newest }: Position, answer: Answer): Position['newest'] {
+  const { objectId } = answer;
+  const revision = readRevision(answer) ?? 0;
+  return objectId !== undefined && revision > (newest?.revision ?? 0) ? { objectId, revision } : newest;
+}
+
+/**
+ * Returns where to resume: at the beginning, if the store may have been emptied or restored since the position was saved.
+ * Positions of version 1.0.0 and earlier have no `newest`, and may lie beyond lines that were never stored.
+ */
+export async function confirmPosition(position: Position, api: Api, signal: AbortSignal): Promise<Position> {
+  if (position.newest === undefined) return beginning;
+  const { objectId, revision } = position.newest;
+  const response = await send(api, 'GET', `${toPlanPath(objectId)}/revisions/${revision}`, undefined, signal);
+  // A token that may only write cannot find out.
+  return response.ok || isDenied(response) ? position : beginning;
 }
 
 function identify(path: string): readonly unknown[] {

@@ -9,7 +9,7 @@ import type { Declarer } from './declarer.ts';
 import { resolveExchanges } from './exchange.ts';
 import { ExportedPlans } from './exported-plans.ts';
 import { Failures } from './failures.ts';
-import { beginning, openJournal, type Position } from './journal.ts';
+import { beginning, confirmPosition, findNewest, openJournal, type Position } from './journal.ts';
 import { toLines } from './lines.ts';
 import type { ImportOptions } from './options.ts';
 import type { PlanChecks } from './plan-checks.ts';
@@ -21,7 +21,7 @@ import { readChange, withdrawSources } from './withdraw-sources.ts';
 
 const saveEveryMs = 1_000;
 
-type Transfer = ReturnType<typeof openTransfer>;
+type Transfer = Awaited<ReturnType<typeof openTransfer>>;
 
 /** The plans of tables. */
 export interface ConvertedTable {
@@ -42,7 +42,7 @@ interface Followers {
 const countAnswers = ({ outcomes }: Position): number => Object.values(outcomes).reduce((a, b) => a + b, 0);
 
 /** Opens an import with its progress. Without a path, it reads standard input. */
-function openTransfer(
+async function openTransfer(
   { instance, search, api, signal, replace = false }: ImportOptions,
   paths: readonly string[],
   target: { readonly url: string; readonly existing: 'keep' | 'replace' },
@@ -53,7 +53,7 @@ function openTransfer(
   const [path] = paths;
   const conversion = table?.conversion;
   const journal = path === undefined ? undefined : openJournal(instance, paths, target, conversion);
-  const begin = journal?.position ?? beginning;
+  const begin = await confirmPosition(journal?.position ?? beginning, api, signal);
   const failures = new Failures(
     path === undefined ? userPath('import.failed.ndjson') : `${path}.failed.ndjson`,
     begin.failedBytes,
@@ -96,6 +96,7 @@ function openTransfer(
       lines: number,
       failedBytes: failures.bytes,
       outcomes: { ...position.outcomes, [outcome]: (position.outcomes[outcome] ?? 0) + 1 },
+      newest: findNewest(position, answer),
     };
     search?.add(answer);
     showProgress();
@@ -150,7 +151,7 @@ export async function transfer(
   const { api, signal, replace, search } = options;
   const { declarer } = followers;
   const target = { url: api.url, existing: replace ? 'replace' : 'keep' } as const;
-  const opened = openTransfer(options, paths, target, bar, followers, table);
+  const opened = await openTransfer(options, paths, target, bar, followers, table);
   const { sender, failures, plans, position, close } = opened;
   const connection: Connection = {
     ...api,
