@@ -15,6 +15,14 @@ token = json.load(urlopen(Request(os.environ["PLANBASE_TOKEN_URL"], form, basic)
 def get(path):
     return urlopen(Request(os.environ["PLANBASE_URL"] + path, headers={"Authorization": f"Bearer {token}"}))
 
+def read_export(response):
+    for line in map(json.loads, response):
+        if "objectId" in line:
+            yield {"objectId": line["objectId"], "plan": line}
+        elif line.get("complete"):
+            return
+    raise SystemExit("The export broke off. Run the program again.")
+
 copy = sqlite3.connect("plans.db")
 copy.execute("create table if not exists plans (id primary key, plan)")
 copy.execute("create table if not exists position (since)")
@@ -23,17 +31,17 @@ while changes:
     with copy:  # Stores the plans together with the position, or neither.
         since = copy.execute("select since from position").fetchone()
         try:
-            response = get("/v1/changes?since=" + since[0]) if since else get("/v1/exports")
+            response = get("/v1/changes?since=" + since[0]) if since else get("/v1/exports?hasMarks=true")
         except HTTPError as error:
             if error.code != 410:
                 raise
             # The position is too old, so start over.
-            since, response = None, get("/v1/exports")
+            since, response = None, get("/v1/exports?hasMarks=true")
         if since:
             changes = json.load(response)["items"]
         else:
             copy.execute("delete from plans")
-            changes = ({"objectId": plan["objectId"], "plan": plan} for plan in map(json.loads, response))
+            changes = read_export(response)
         for change in changes:
             copy.execute("delete from plans where id = ?", [change["objectId"]])
             if change["plan"]:

@@ -56,12 +56,21 @@ def call(method, path, body=None, headers={}):
     sys.exit("Planbase is unavailable. Run the program again later.")
 
 
+def read_export():
+    """Returns the lines of an export. Only its last mark shows that it did not break off."""
+    for _ in range(10):
+        status, export = call("GET", "/v1/exports?hasRevisions=true&hasMarks=true")
+        if status != 200:
+            sys.exit(export.decode())
+        lines = [json.loads(line) for line in export.split(b"\n")[:-1]]
+        if lines and lines[-1].get("complete"):
+            return lines
+    sys.exit("The export keeps breaking off. Run the program again later.")
+
+
 def compare():
     """Returns id, stored revision and new content of each plan that differs; None for what does not exist."""
-    status, export = call("GET", "/v1/exports?hasRevisions=true")
-    if status != 200:
-        sys.exit(export.decode())
-    stored = {line["plan"]["objectId"]: line for line in map(json.loads, export.splitlines())}
+    stored = {line["plan"]["objectId"]: line for line in read_export() if "plan" in line}
     # The files are read after the export, so that no copy of this program replaces newer plans by older ones.
     files = sorted(options.path.glob("*.ndjson")) if options.path.is_dir() else [options.path]
     lines = [line for file in files for line in file.open(encoding="utf-8") if line.strip()]
