@@ -1,0 +1,107 @@
+import { expect, setDefaultTimeout, test } from 'bun:test';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { zipSync } from 'fflate';
+import { FileServer } from '../../../cli/fetch/file-server.fixture.ts';
+import { atEnd } from '../../support/at-end.ts';
+import { readEnd } from '../../support/command.ts';
+import { marketFiles, planCount } from './market.ts';
+import { org } from './servers.ts';
+import { makePlans, openSite, summarize, toLines } from './site.ts';
+import { expectSameTarget, seeds, shortenExport } from './trial.ts';
+
+setDefaultTimeout(180_000 * seeds.length);
+
+const site = await openSite();
+const { servers, gateway, folder } = site;
+const file = join(folder, 'plans.ndjson');
+const readTarget = async () => summarize(await site.readPlans());
+
+test('import --replace leaves the last line of each plan', async () => {
+  const plans = makePlans(200);
+  await Bun.write(file, toLines(plans.flatMap((plan) => [{ ...plan, planType: 'earlier' }, plan])));
+  const run = () => site.planbase('import', file, '--replace');
+  expect(await expectSameTarget(site, { reset: servers.empty, run, readTarget })).toEqual(summarize(plans));
+});
+
+test('fetch stores and declares the whole market, also if a download breaks off', async () => {
+  const cms = await FileServer.start();
+  for (const [name, text] of Object.entries(marketFiles))
+    cms.publish(`${name}.zip`, zipSync({ 'table.csv': Buffer.from(text) }));
+  cms.publish(
+    'tab20_zcta520_county20_natl.txt',
+    'GEOID_ZCTA5_20|GEOID_COUNTY_20|AREALAND_PART\n77004|48201|1000\n',
+  );
+  const downloads = join(folder, 'downloads');
+  const { plans } = await expectSameTarget(site, {
+    async reset(seed) {
+      rmSync(downloads, { recursive: true, force: true });
+      if (seed !== undefined) cms.faults.push({ breaksAfter: 1 + (seed % 50) });
+      await servers.empty();
+    },
+    run: () =>
+      site.planbase(
+        'fetch',
+        '2027',
+        '--state',
+        'TX',
+        '--base-url',
+        cms.url,
+        '--folder',
+        downloads,
+        '--org',
+        org,
+      ),
+    readTarget: site.readStore,
+  });
+  expect(plans).toHaveLength(planCount);
+});
+
+test("the page's worker saves every plan of a table", async () => {
+  const worker = new Worker(new URL('../../../src/web/ui/worker/tasks.ts', import.meta.url));
+  atEnd(() => worker.terminate());
+  const ask = (name: string, input = {}) =>
+    new Promise((resolve, reject) => {
+      worker.onerror = reject;
+      worker.onmessage = ({ data }) => 'progress' in data || resolve(data);
+      worker.postMessage({ name, input, connection: { url: gateway.url, token: servers.token } });
+    });
+  const rows = Array.from({ length: planCount }, (_, at) => `P${at},2027,PPO,2027-01-01,${at},X-ray,yes`);
+  const table = ['plan,planYear,planType,validFrom,deductible,benefit,covered', ...rows].join('\n');
+  const plans = await expectSameTarget(site, {
+    async reset() {
+      await servers.empty();
+      expect(await ask('check', { files: [new File([table], 'plans.csv')] })).toMatchObject({
+        result: { writes: planCount },
+      });
+    },
+    async run() {
+      const { result, error } = await ask('save');
+      return { code: result.isComplete && result.saved === planCount ? 0 : 1, errors: error };
+    },
+    readTarget,
+  });
+  expect(plans).toHaveLength(planCount);
+});
+
+const sync = () => readEnd(site.start('examples/sync/sync.py', file));
+
+test('sync.py creates, replaces and deletes plans', async () => {
+  const all = makePlans(40);
+  const plans = all.slice(5);
+  await Bun.write(file, toLines(plans));
+  const reset = async () => {
+    await servers.empty();
+    await site.store(all.slice(0, 20).map((plan) => ({ ...plan, planType: 'earlier' })));
+  };
+  expect(await expectSameTarget(site, { reset, run: sync, readTarget })).toEqual(summarize(plans));
+});
+
+test('sync.py deletes a plan that a shortened export lacks', async () => {
+  const [kept, deleted] = makePlans(2);
+  await servers.empty();
+  for (const plan of [kept, deleted]) await site.store([plan]);
+  await Bun.write(file, toLines([kept]));
+  shortenExport(site);
+  expect([(await sync()).code, await readTarget()]).toEqual([0, summarize([kept])]);
+});
