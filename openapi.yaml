@@ -1721,8 +1721,9 @@ paths:
           `{"token":"…"}`. Send this token as `Change-Token`.
 
         The import ends early when the store is unavailable or the server shuts down (503), when the token expires
-        (401), or when you send nothing for several minutes (408). If the last result has one of these statuses,
-        continue from the first line that has it.
+        (401), or when you send nothing for several minutes (408). Check every result, not only the last: lines are
+        written concurrently, so those after a 503 may still succeed. Find the first line that has one of these statuses
+        or no result, and send it and all later lines again. A result's `line` is the number of its line in the request.
       security:
         - oauth: ['plans:write']
       parameters:

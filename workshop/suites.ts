@@ -94,7 +94,7 @@ export const suites: readonly Suite[] = [
   onEngines('docs', 90, { lane: 'instance', programs: ['chromium'] }),
   onEngines('explorer', 240, { lane: 'instance', programs: ['chromium'], long: true }),
   onEngines('same-answers', 60, { lane: 'instance', programs: ['chromium'] }),
-  onEngines('clients', 60, { lane: 'instance', programs: ['jq', 'python3'] }),
+  onEngines('clients', 120, { lane: 'instance', programs: ['chromium', 'jq', 'python3'] }),
   {
     ...onEngines('released-clients', 240, {
       lane: 'instance',

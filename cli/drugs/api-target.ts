@@ -2,8 +2,9 @@ import { readClaim } from '../../local/token.ts';
 import { readReason } from '../../src/lib/describe-problem.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { DrugLists, DrugNames, Plan } from '../../src/plan/types.ts';
-import { type Api, get, readExport, send } from '../import/api.ts';
+import { type Api, get, send } from '../import/api.ts';
 import type { ImportOptions } from '../import/options.ts';
+import { readExport } from '../import/read-export.ts';
 import type { DrugTarget } from './import-drugs.ts';
 import { type InsurerMarket, Insurers } from './insurers.ts';
 
@@ -36,8 +37,7 @@ export class ApiTarget implements DrugTarget {
 
   async listInsurers() {
     // Unlike a list, an export has the plans that are not indexed yet.
-    for await (const line of readExport(this.#api, this.#signal))
-      this.assume(JSON.parse(new TextDecoder().decode(line)));
+    for await (const { plan } of readExport(this.#api, this.#signal)) this.assume(plan);
     return this.#insurers.list();
   }
 
