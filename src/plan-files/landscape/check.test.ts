@@ -9,6 +9,7 @@ const one = { number: 1, places: [harris, dallas] };
 const two = { number: 2, insurer: 22222, rate: 500 };
 const rows = [toRow(one), toRow(two), toRow(one, dallas, 8)];
 const changeFirst = (cells) => [{ ...rows[0], ...cells }, ...rows.slice(1)];
+const share = 'EHB Percent of Total Premium';
 const has = (text: string) => expect.stringContaining(text);
 
 async function check(
@@ -70,6 +71,13 @@ test.each([
     rows,
     'Planbase has none, CMS has $530.00',
   ],
+  ['an EHB share', [one, two], changeFirst({ [share]: '96.31%' }), 'Planbase has 100%, CMS has 96.31%'],
+  [
+    'a missing EHB share',
+    [{ ...one, ehbShare: '' }, two],
+    changeFirst({ [share]: '1' }),
+    'has none, CMS has 100%',
+  ],
   ['a deductible', [one, { ...two, deductible: 0 }], rows, 'Planbase has $0.00, CMS has $900.00'],
   [
     'a drug deductible',
@@ -116,6 +124,13 @@ test('separate maximums for drugs are added, as in quotes', async () => {
   expect(await check([one, two], withMaximum('$1,000'), { edit })).toEqual(agreement);
   expect(await check([one, two], withMaximum('Included in Medical'), { edit })).toMatchObject({
     differs: [harris],
+  });
+});
+
+test.each(['96.31%', '96.3%', '96.31', '0.9631'])('an EHB share of 0.9631 agrees with %s', async (text) => {
+  expect(await check([{ ...one, ehbShare: 0.9631 }, two], changeFirst({ [share]: text }))).toEqual({
+    ...agreement,
+    said: [has('15 premiums, 1 EHB share, and')],
   });
 });
 
@@ -193,6 +208,7 @@ test.each([
   ['Plan ID (Standard Component)', ''],
   ['FIPS County Code', 'Harris'],
   ['Rating Area', 'South'],
+  [share, 'most'],
 ])('an unreadable %s is named, and is no agreement', async (column, value) => {
   const { said, ...results } = await check([one, two], changeFirst({ [column]: value }));
   expect(said).toEqual([has(`landscape.csv row 3, ${column}`), has('None differs')]);

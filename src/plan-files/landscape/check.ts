@@ -77,10 +77,15 @@ const nameMarket = ({ market }: MarketComparison): string => `${market.state} ${
 
 function* summarize(comparisons: readonly MarketComparison[]): Generator<Finding> {
   if (comparisons.length === 0) return;
-  const [listings = 0, premiums = 0, limits = 0] = (['listing', 'premium', 'limit'] as const).map((kind) =>
-    sum(comparisons.map(({ agreeing }) => agreeing[kind])),
-  );
-  const kinds = `${count(listings, 'plan listing')}, ${count(premiums, 'premium')}, and ${count(limits, 'deductible or maximum', 'deductibles and maximums')}`;
+  const [listings = 0, premiums = 0, shares = 0, limits = 0] = (
+    ['listing', 'premium', 'share', 'limit'] as const
+  ).map((kind) => sum(comparisons.map(({ agreeing }) => agreeing[kind])));
+  const kinds = new Intl.ListFormat('en-US').format([
+    count(listings, 'plan listing'),
+    count(premiums, 'premium'),
+    ...(shares > 0 ? [count(shares, 'EHB share')] : []),
+    count(limits, 'deductible or maximum', 'deductibles and maximums'),
+  ]);
   const differing = sum(comparisons.flatMap((each) => Object.values(each.differing)));
   const plans = count(sum(comparisons.map(({ plans }) => plans.size)), 'plan');
   const counties = count(
@@ -92,7 +97,7 @@ function* summarize(comparisons: readonly MarketComparison[]): Generator<Finding
     differing === 0
       ? 'None differs.'
       : `${count(differing, 'value differs', 'values differ')}, for ${plans} in ${counties}. Quotes there get a note.`;
-  const agreeing = count(listings + premiums + limits, 'value agrees', 'values agree');
+  const agreeing = count(listings + premiums + shares + limits, 'value agrees', 'values agree');
   yield { kind: 'note', text: `Landscape check: ${agreeing} (${kinds}). ${others}` };
   const unlike = comparisons.filter(({ agreeing, differing }) => differing.premium > 10 * agreeing.premium);
   if (unlike.length === 0) return;

@@ -21,19 +21,25 @@ export interface LimitColumn extends Column {
   readonly whom: 'individual' | 'family' | 'familyperperson';
 }
 
-export type ValueColumn = PremiumColumn | LimitColumn;
+/** The share of the premium that pays for essential health benefits (EHB). */
+interface ShareColumn extends Column {
+  readonly kind: 'share';
+}
+
+export type ValueColumn = PremiumColumn | LimitColumn | ShareColumn;
 
 /** The children of the file's families are under 15. */
 const childAge = 10;
 
 const variants: Readonly<Record<string, Variant>> = { 73: '04', 87: '05', 94: '06' };
 
-/** Returns the columns with premiums, deductibles and out-of-pocket maximums. Of two with one name, the last counts. */
+/** Returns the columns with premiums, EHB shares, deductibles and maximums. Of two with one name, the last counts. */
 export function findValueColumns(titles: readonly string[]): ValueColumn[] {
   const names = titles.map(squash);
   return titles.flatMap((title, at): ValueColumn | [] => {
     const name = squash(title);
     if (names.lastIndexOf(name) !== at) return [];
+    if (/^ehbpercent(?:of)?totalpremium$/.test(name)) return { kind: 'share', title, at };
     const ages = findAges(name);
     if (ages !== undefined)
       return { kind: 'premium', title, at, household: toHousehold(ages.map((age) => ({ age }))) };

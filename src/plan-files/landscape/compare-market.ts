@@ -8,7 +8,7 @@ import type { Landscape, LandscapePlan } from './landscape.ts';
 import type { QuotedPlan, QuotedPlans } from './quoted-plans.ts';
 
 /** A `listing` says that a plan is sold in a county. A `limit` is a deductible or an out-of-pocket maximum. */
-export type ValueKind = 'listing' | 'premium' | 'limit';
+export type ValueKind = 'listing' | 'premium' | 'share' | 'limit';
 
 export interface DifferingPlan {
   /** Without a variant. */
@@ -23,8 +23,8 @@ export interface DifferingPlan {
 
 export class MarketComparison {
   readonly market: MarketName;
-  readonly agreeing: Record<ValueKind, number> = { listing: 0, premium: 0, limit: 0 };
-  readonly differing: Record<ValueKind, number> = { listing: 0, premium: 0, limit: 0 };
+  readonly agreeing: Record<ValueKind, number> = { listing: 0, premium: 0, share: 0, limit: 0 };
+  readonly differing: Record<ValueKind, number> = { listing: 0, premium: 0, share: 0, limit: 0 };
   readonly plans = new Map<string, DifferingPlan>();
   /** The counties in which a premium agrees. A list of plans alone confirms no amount. */
   readonly #confirmed = new Set<string>();
@@ -87,7 +87,7 @@ export class MarketComparison {
         : compareValues(landscape.columns, offer, plan, county, this.#isExtract);
     if (isUniform) this.#priced.set(offer, { rates: only, outcome });
     if (outcome.premium.agreeing > 0) this.#confirmed.add(county);
-    for (const kind of ['premium', 'limit'] as const) {
+    for (const kind of ['premium', 'share', 'limit'] as const) {
       const { agreeing, differing, first } = outcome[kind];
       this.agreeing[kind] += agreeing;
       if (first !== undefined) add(kind, differing, first);

@@ -6,7 +6,7 @@ import { isOfferedTo, priceCard } from '../../plan/rating/eligibility.ts';
 import type { Place } from '../../plan/rating/premium.ts';
 import { listRatesIn, type PlanCard } from '../../plan/rating/rate-card.ts';
 import type { LimitColumn, PremiumColumn, ValueColumn } from './columns.ts';
-import { elsewhere, included, type LandscapePlan, unreadable } from './landscape.ts';
+import { elsewhere, included, type LandscapePlan, unreadable, wholeShare } from './landscape.ts';
 import type { QuotedPlan } from './quoted-plans.ts';
 
 /** How the values of one kind compare. */
@@ -19,6 +19,7 @@ export interface Tally {
 
 export interface Outcome {
   readonly premium: Tally;
+  readonly share: Tally;
   readonly limit: Tally;
 }
 
@@ -42,7 +43,8 @@ export function compareValues(
     if (own.differing > 0)
       premium = { ...own, first: `${variantLabels[card.kind.variant ?? '01']}, ${own.first}` };
   }
-  return { premium, limit: compareLimits(columns, offer, variants, isExtract) };
+  const share = compareShares(columns, offer, [...variants.values()]);
+  return { premium, share, limit: compareLimits(columns, offer, variants, isExtract) };
 }
 
 const writeAmount = (cents: number | undefined): string =>
@@ -109,15 +111,41 @@ function describeAreas(rates: PlanCard['rates'], { ratingArea }: LandscapePlan):
     : ` (Planbase uses rating area ${first.ratingArea}, CMS ${ratingArea})`;
 }
 
-function compareLimits(
+/** Some years' files round a share to a tenth of a percent. */
+const shareTolerance = wholeShare / 2_000;
+
+const writeShare = (share: number | undefined): string =>
+  share?.toLocaleString('en-US', { style: 'percent', maximumFractionDigits: 2 }) ?? 'none';
+
+/** The variants of a plan have one EHB share. That of a catastrophic plan is unused, because it gets no tax credit. */
+export function compareShares(
+  columns: readonly ValueColumn[],
+  { values }: LandscapePlan,
+  variants: readonly PlanCard[],
+): Tally {
+  const at = columns.findIndex(({ kind }) => kind === 'share');
+  const theirs = values[at] ?? unreadable;
+  if (theirs < 0 || variants.some(({ kind }) => kind.metal === 'catastrophic'))
+    return { agreeing: 0, differing: 0 };
+  const other = variants.find(
+    ({ ehbShare }) =>
+      ehbShare === undefined || Math.abs(Math.round(ehbShare * wholeShare) - theirs) > shareTolerance,
+  );
+  if (other === undefined) return { agreeing: 1, differing: 0 };
+  const first = `"${columns[at]?.title}": Planbase has ${writeShare(other.ehbShare)}, CMS has ${writeShare(theirs / wholeShare)}`;
+  return { agreeing: 0, differing: 1, first };
+}
+
+export function compareLimits(
   columns: readonly ValueColumn[],
   { values }: LandscapePlan,
   variants: QuotedPlan['variants'],
   isExtract: boolean,
+  isWanted: (column: LimitColumn) => boolean = () => true,
 ): Tally {
   const tally: Tally = { agreeing: 0, differing: 0 };
   for (const [at, column] of columns.entries()) {
-    if (column.kind !== 'limit') continue;
+    if (column.kind !== 'limit' || !isWanted(column)) continue;
     const { name, variant, whom, title } = column;
     const stated = values[at] ?? unreadable;
     const isIncluded = stated === included && name === 'drugDeductible';

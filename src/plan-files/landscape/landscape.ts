@@ -2,7 +2,7 @@
 import { splitVariant } from '../../plan/id.ts';
 import { toMetal } from '../../plan/kind.ts';
 import { toCents } from '../../plan/money.ts';
-import { readAmount, readRatingArea, readYear } from '../../sheets/cells.ts';
+import { readAmount, readRatingArea, readShare, readYear } from '../../sheets/cells.ts';
 import { squash } from '../../sheets/header.ts';
 import type { Notation } from '../../sheets/notation.ts';
 import { type Cell, nameTable, type Row, type TableRow, textOf } from '../../sheets/row.ts';
@@ -15,6 +15,9 @@ import { findValueColumns, type ValueColumn } from './columns.ts';
  * unreadable cell, already reported.
  */
 export const [unstated, included, elsewhere, unreadable] = [-1, -2, -3, -4];
+
+/** An EHB share of 100% among a row's values. */
+export const wholeShare = 1_000_000;
 
 /** What a row says about a plan, whatever the county. */
 export interface LandscapePlan {
@@ -29,7 +32,7 @@ export interface LandscapePlan {
   /** Whether the plan is sold both to adults and as a child-only policy. */
   readonly isForAll: boolean;
   readonly hasUnreadableCell: boolean;
-  /** In cents, in the order of `Landscape.columns`. */
+  /** In cents or in parts of `wholeShare`, in the order of `Landscape.columns`. */
   readonly values: Int32Array;
 }
 
@@ -116,6 +119,7 @@ export class Landscape {
 
   #readValue(row: Row, column: ValueColumn, cell: Cell): number {
     if (cell === '') return unstated;
+    if (column.kind === 'share') return readShareCell(row, column.title);
     const isLimitText = column.kind === 'limit' && typeof cell === 'string';
     const known = isLimitText ? this.#limits.get(cell) : readPlainAmount(cell);
     if (known !== undefined) return known;
@@ -129,6 +133,12 @@ export class Landscape {
 
 const readId = (text: string): string | undefined =>
   readName(text) && splitVariant(text.toUpperCase()).standardId;
+
+function readShareCell(row: Row, title: string): number {
+  const { kind, value } = row.cell(title, (text) => readShare(text) ?? readShare(`${text}%`));
+  if (kind === 'unreadable') return unreadable;
+  return value === undefined ? unstated : Math.round(value * wholeShare);
+}
 
 /** Nearly all amounts are dollars and cents, which every notation reads alike. */
 function readPlainAmount(cell: Cell): number | undefined {
