@@ -9,7 +9,8 @@ import { withLock } from '../../src/terminal/lock.ts';
 import { program } from '../../src/terminal/program.ts';
 import { checkFile } from './check-file.ts';
 import { Absence, download, readKept } from './download.ts';
-import type { FileSet, Source } from './sources.ts';
+import { checkOptionalFile, findFault, openArchive } from './optional-tables.ts';
+import { type FileSet, networks, type Source } from './sources.ts';
 
 /** The command that does with downloaded files what this fetch would have done: its words before the files, and after. */
 export interface ByHand {
@@ -21,7 +22,11 @@ interface Failed {
   readonly source: Source;
   readonly reason: string;
   readonly isAbsent: boolean;
+  readonly isUnreadable: boolean;
 }
+
+/** An optional table has arrived, but no import could read it. */
+class Unreadable extends Error {}
 
 /** A required file could not be downloaded. */
 export class DownloadFailure extends ExplainedError {
@@ -37,14 +42,14 @@ export class DownloadFailure extends ExplainedError {
   }
 }
 
-/** An optional file that could not be downloaded. */
+/** An optional file that could not be downloaded or read. */
 export interface Missed extends Failed {
   /** The path of the earlier copy or release that is used instead, if there is one. */
   readonly standIn: string | undefined;
 }
 
 export interface Downloads {
-  /** The files to import. */
+  /** The files to import, in the order of their sources. */
   readonly paths: readonly string[];
   readonly missed: readonly Missed[];
   /** How to get the file with the rating areas, if it failed. Only the rates tell whether a state needs it. */
@@ -69,10 +74,15 @@ export async function downloadAll(
       const path = join(folder, source.name);
       try {
         await downloadWithProgress(source, path, signal);
-        paths.push(path);
+        paths.push(...(source.content === 'exchange' ? await takeArchive(source, path, missed) : [path]));
       } catch (error) {
         signal.throwIfAborted();
-        const failed = { source, reason: toReason(error), isAbsent: error instanceof Absence };
+        const failed = {
+          source,
+          reason: toReason(error),
+          isAbsent: error instanceof Absence,
+          isUnreadable: error instanceof Unreadable,
+        };
         const standIn = source.without === undefined ? undefined : await replace(failed, folder, signal);
         if (source.without !== undefined) missed.push({ ...failed, standIn });
         if (standIn !== undefined) paths.push(standIn);
@@ -92,17 +102,48 @@ export async function downloadAll(
   return { paths, missed, ratingAreasRemedy: describeFailures(failures, outcome, byHand) };
 }
 
-async function downloadWithProgress({ name, url }: Source, path: string, signal: AbortSignal): Promise<void> {
+/** Returns what to import of an exchange's archive, and adds its unreadable optional tables to `missed`. */
+async function takeArchive(archive: Source, path: string, missed: Missed[]): Promise<readonly string[]> {
+  const { paths, unreadable } = await openArchive(path);
+  for (const { name, kind, reason } of unreadable) {
+    const source = {
+      ...archive,
+      ...(kind === 'Network' && networks),
+      name: `${archive.name}/${toPrintable(name)}`,
+    };
+    const failed = { source, reason, isAbsent: false, isUnreadable: true };
+    sayDetail(`Warning: ${describeFailure(failed)}`);
+    if (source.without !== undefined) sayDetail(`  Without this file, ${source.without}.`);
+    missed.push({ ...failed, standIn: undefined });
+  }
+  return paths;
+}
+
+/** Returns why an optional table cannot be read. The import reports on all other files. */
+async function findUnreadable({ name, without, content }: Source, path: string): Promise<string | undefined> {
+  if (without === undefined || content !== undefined) return undefined;
+  // A new download still has a temporary name.
+  return (await findFault(checkOptionalFile(Bun.file(path))))?.replace(`${name}.part`, name);
+}
+
+async function downloadWithProgress(source: Source, path: string, signal: AbortSignal): Promise<void> {
+  const { name, url } = source;
+  async function requireReadable(file: string): Promise<void> {
+    const reason = await findUnreadable(source, file);
+    if (reason !== undefined) throw new Unreadable(reason);
+  }
   const bar = new ProgressBar();
   try {
     const { isChanged, lastModified } = await download({
       url,
       path,
       signal,
-      check: (part) => checkFile(part, name),
+      check: (part) => checkFile(part, name).then(() => requireReadable(part)),
       onProgress: (done, total) => bar.at({ done, total, text: `${name}, ${formatSize(done)}` }),
       onWait: (ms) => bar.say(`${name}: the server is busy. Trying again in ${Math.ceil(ms / 1_000)} s …`),
     });
+    // Another version of Planbase may have kept this copy.
+    if (!isChanged) await requireReadable(path);
     const day = new Date(lastModified ?? '').toJSON()?.slice(0, 10);
     const published = day === undefined ? '' : `, published ${day}`;
     const outcome = isChanged ? `downloaded ${formatSize(Bun.file(path).size)}` : 'unchanged';
@@ -124,6 +165,7 @@ async function replace(failed: Failed, folder: string, signal: AbortSignal): Pro
     const path = join(folder, each.name);
     if (each !== source) await downloadWithProgress(each, path, signal).catch(() => signal.throwIfAborted());
     if ((await readKept({ url: each.url, path })) === undefined) continue;
+    if ((await findUnreadable(each, path)) !== undefined) continue;
     sayDetail(
       `  Using ${each === source ? 'the copy from an earlier run' : `the earlier release ${each.name}`}.`,
     );
@@ -133,8 +175,8 @@ async function replace(failed: Failed, folder: string, signal: AbortSignal): Pro
   return undefined;
 }
 
-export const describeFailure = ({ source, reason }: Failed): string =>
-  `Could not download ${source.name}: ${toPrintable(reason).replace(/\.$/, '')}.`;
+export const describeFailure = ({ source, reason, isUnreadable }: Failed): string =>
+  `Could not ${isUnreadable ? 'read' : 'download'} ${source.name}: ${toPrintable(reason).replace(/\.$/, '')}.`;
 
 function describe(failed: Failed): string {
   const { url, option } = failed.source;

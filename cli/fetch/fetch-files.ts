@@ -1,5 +1,4 @@
 /** Downloads and checks the files of a plan year. Needs no running Planbase. */
-import { join } from 'node:path';
 import { unlessAborted } from '../../src/terminal/interrupt.ts';
 import { type ByHand, type Downloads, downloadAll, toCommandLine } from './download-all.ts';
 import { listPlans } from './list-plans.ts';
@@ -32,7 +31,7 @@ export async function fetchFiles(sets: readonly FileSet[], options: FetchOptions
   console.error(`Downloading to ${folder}`);
   const fetched: Fetched[] = [];
   for (const set of sets) {
-    const { states, sources, isFederal } = set;
+    const { states, isFederal } = set;
     // Public tables disagree with the landscape file in places.
     const tables = isFederal || ratingAreas === undefined ? [] : [ratingAreas];
     const rest = [...tables, ...byHand.options, ...(states ? ['--state', [...states].join()] : [])];
@@ -42,7 +41,8 @@ export async function fetchFiles(sets: readonly FileSet[], options: FetchOptions
       { ...byHand, options: rest },
       signal,
     );
-    const plans = await unlessAborted(signal, listPlans(join(folder, sources[0].name), year, set));
+    const [plansPath = ''] = paths;
+    const plans = await unlessAborted(signal, listPlans(plansPath, year, set));
     const command = toCommandLine([...byHand.command, ...paths, ...rest]);
     fetched.push({
       paths: [...paths, ...tables],

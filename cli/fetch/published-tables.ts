@@ -1,6 +1,6 @@
 /**
- * Stands in for optional files that cannot be downloaded, with tables of the values that a folder has from them. A market
- * keeps its crosswalk and ZIP codes without such help.
+ * Stands in for optional files that cannot be downloaded or read, with tables of the values that a folder has from them.
+ * A market keeps its crosswalk and ZIP codes without such help.
  */
 import { join } from 'node:path';
 import { sayDetail } from '../../src/commands/details.ts';

@@ -15,6 +15,8 @@ export interface Source {
   readonly without?: string | undefined;
   /** Whether this optional file has the rating areas, so that a state with several cannot do without it. */
   readonly hasRatingAreas?: boolean | undefined;
+  /** What it has, unless that is one table: all of an exchange's tables, or RxTerms. */
+  readonly content?: 'exchange' | 'drug-names' | undefined;
   /** Earlier releases of an optional file, newest first. The first that is available stands in for it. */
   readonly earlier?: readonly Source[];
 }
@@ -41,6 +43,14 @@ const plans = {
   name: 'plan-attributes-puf.zip',
 };
 
+export const networks = {
+  option: 'network-url',
+  title: 'Network PUF',
+  folder: cms,
+  name: 'network-puf.zip',
+  without: 'plans get no link to their provider directory',
+};
+
 const otherFederal: readonly Published[] = [
   {
     option: 'benefits-url',
@@ -59,13 +69,7 @@ const otherFederal: readonly Published[] = [
       'the plans cannot be checked against the landscape file, and a state with several rating areas fails',
     hasRatingAreas: true,
   },
-  {
-    option: 'network-url',
-    title: 'Network PUF',
-    folder: cms,
-    name: 'network-puf.zip',
-    without: 'plans get no link to their provider directory',
-  },
+  networks,
   {
     option: 'crosswalk-url',
     title: 'Plan ID Crosswalk PUF',
@@ -87,7 +91,8 @@ const exchange = {
   option: 'exchange-url',
   title: 'archive of a state-based exchange, for the one state in --state',
   folder: 'https://www.cms.gov/files/zip/',
-};
+  content: 'exchange',
+} as const;
 
 const drugIndexes = {
   option: 'drug-indexes-url',
@@ -102,7 +107,8 @@ const rxTerms = {
   title: 'release of RxTerms',
   folder: 'https://data.lhncbc.nlm.nih.gov/public/rxterms/release/',
   without: 'the drug names are not updated',
-};
+  content: 'drug-names',
+} as const;
 
 export const addressOptions: Options = {
   'base-url': {
@@ -219,13 +225,13 @@ function readKeptBytes(gigabytes: unknown): number | undefined {
 }
 
 function toSource(
-  { option, folder, name, without, hasRatingAreas }: Published,
+  { option, folder, name, without, hasRatingAreas, content }: Published,
   year: number,
   values: Readonly<Record<string, unknown>>,
 ): Source {
   const base = readAddress(values, 'base-url', year)?.replace(/\/?$/, '/');
   const url = readAddress(values, option, year) ?? (base ?? folder.replace('YEAR', String(year))) + name;
-  return { name, url, option, without, hasRatingAreas };
+  return { name, url, option, without, hasRatingAreas, content };
 }
 
 function readAddress(

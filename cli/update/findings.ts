@@ -60,7 +60,7 @@ export class Findings {
     );
   }
 
-  /** An optional file could not be downloaded. */
+  /** An optional file could not be downloaded or read. */
   lackFile(states: readonly string[], year: number, reason: string): void {
     this.note(`${name({ states, year })}: ${reason} Any published values from it stay.`);
   }

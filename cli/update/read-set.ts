@@ -78,8 +78,13 @@ async function findReady({ year, set, states, adding }: Job, run: Run): Promise<
   const folder = join(run.folder, String(year));
   let absence = `${source.url} has no plans for ${year}.`;
   try {
-    await downloadAll({ ...set, sources: [source] }, folder, { command: [], options: [] }, signal);
-    if ((await unlessAborted(signal, listByState(join(folder, source.name), year))).size > 0) {
+    const { paths } = await downloadAll(
+      { ...set, sources: [source] },
+      folder,
+      { command: [], options: [] },
+      signal,
+    );
+    if ((await unlessAborted(signal, listByState(paths[0] ?? '', year))).size > 0) {
       if (!hasLaw) findings.waitForLaw(states, year);
       return hasLaw ? states : [];
     }
@@ -100,7 +105,7 @@ async function readPlans(job: Job, run: Run): Promise<Part | undefined> {
   const byHand = { command: ['publish', site.folder], options: ['--state', job.states.join(), '--org', org] };
   const { paths, missed, ratingAreasRemedy } = await downloadAll(set, folder, byHand, signal);
   const [source] = set.sources;
-  const listed = await unlessAborted(signal, listByState(join(folder, source.name), year));
+  const listed = await unlessAborted(signal, listByState(paths[0] ?? '', year));
   const covers = listed.size === 0 ? '' : ` It covers ${[...listed.keys()].sort().join(', ')}.`;
   findings.fail(
     job.states.filter((state) => !listed.has(state)),
