@@ -11,6 +11,7 @@ import type { DataFiles } from './data-files.ts';
 import { byMarket, type Edition, isSameEntry, toKey } from './edition.ts';
 import { isNamed, type MarketName, type PublishOptions } from './options.ts';
 import { hasRealPlans } from './published-plans.ts';
+import { recheck } from './recheck.ts';
 
 export interface MarketResult extends MarketName {
   readonly result: 'new' | 'replaced' | 'unchanged' | 'held' | 'removed';
@@ -24,6 +25,8 @@ export interface Change extends MarketResult {
   /** As the run has built it, even if it is held. */
   readonly entry?: MarketEntry | undefined;
   readonly comparison?: Comparison | undefined;
+  /** Of a held market: the counties whose published plans no longer agree with the landscape file. */
+  readonly outdated?: readonly string[] | undefined;
 }
 
 export interface Choice {
@@ -77,8 +80,11 @@ export async function chooseMarkets(
     const built = isGone ? undefined : await edition.writeEntry(draft.files, name, kept);
     const entry = withPlans(built);
     const isSame = isSameEntry(entry, former);
+    const facts = edition.fileFacts.get(toKey(name));
     const comparison =
-      entry && !isSame ? await compareMarket(toReader(draft.files, edition), former, entry) : undefined;
+      entry && !isSame
+        ? await compareMarket(toReader(draft.files, edition), former, entry, facts)
+        : undefined;
     const isEmptied =
       entry === undefined &&
       former !== undefined &&
@@ -89,11 +95,16 @@ export async function chooseMarkets(
     const isHeld = refusals.length > 0 || (losses.length > 0 && !options.removeMissing);
     if (!isHeld && !options.dryRun) await draft.commit();
     const chosen = isHeld ? published : built;
-    if (chosen !== undefined) markets.push(chosen);
+    const failed = isHeld && former && facts ? await recheck(folder, former, facts.landscapes) : undefined;
+    if (chosen !== undefined)
+      markets.push(
+        failed && !options.dryRun ? { ...chosen, index: await files.write(failed.index) } : chosen,
+      );
     if (entry === undefined && former === undefined) return;
     const outcome = isSame ? 'unchanged' : entry === undefined ? 'removed' : former ? 'replaced' : 'new';
     const [result, reasons] = [isHeld ? 'held' : outcome, [...losses, ...refusals]] as const;
-    changes.push({ state: name.state, planYear: name.planYear, result, reasons, former, entry, comparison });
+    const { state, planYear } = name;
+    changes.push({ state, planYear, result, reasons, former, entry, comparison, outdated: failed?.counties });
   }
 
   const names = new Map<string, MarketName>([...live, ...own]);

@@ -1,11 +1,16 @@
 /** Compares one state and year with what is published of it. */
+
+import { count } from '../../src/lib/count.ts';
+import { toShownId } from '../../src/plan/id.ts';
 import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
 import { listChanges } from '../../src/plan-files/comparison/describe.ts';
+import { fromDeclaration, fromLandscapes } from '../../src/plan-files/comparison/evidence.ts';
 import { listLosses } from '../../src/plan-files/comparison/losses.ts';
 import { findHiosId, MarketChange } from '../../src/plan-files/comparison/market-change.ts';
 import type { Folder } from '../../src/published/folder.ts';
 import type { FileName, MarketEntry } from '../../src/published/format.ts';
 import { unlessDamaged } from './data-files.ts';
+import type { FileFacts } from './edition.ts';
 import { listGroups, readGroup } from './published-plans.ts';
 
 export interface Figures {
@@ -35,11 +40,17 @@ export async function compareMarket(
   folder: Folder,
   former: MarketEntry | undefined,
   entry: MarketEntry,
+  facts: FileFacts | undefined,
 ): Promise<Comparison> {
   const [old, now] = [await openVersion(folder, former), await openVersion(folder, entry)];
-  const change = new MarketChange(entry);
-  for await (const [before, after] of pairPlans(folder, former, entry))
+  const evidence = facts ? fromLandscapes(facts.landscapes, entry) : fromDeclaration(now.declared);
+  const change = new MarketChange(entry, evidence);
+  const unreadable: string[] = [];
+  for await (const [before, after] of pairPlans(folder, former, entry)) {
     change.add(before && old.take(before), after && now.take(after));
+    if (before && !after && facts?.unreadable.has(before.objectId))
+      unreadable.push(toShownId(before.objectId));
+  }
   const measures = change.measure(old.declared, now.declared);
   const { benchmarks, planCount, hasOnlyExamples } = measures;
   const [oldSource, source] = [old, now].map(({ declared }) => JSON.stringify(declared.sources));
@@ -53,9 +64,15 @@ export async function compareMarket(
     reasons:
       planCount > 0 && hasOnlyExamples
         ? ['its real plans would give way to the examples']
-        : listLosses(measures),
+        : [...listLosses(measures), ...describeUnreadable(unreadable)],
   };
 }
+
+/** Unlike a withdrawn plan, these are still sold. A store keeps such plans, but a folder would lose them. */
+const describeUnreadable = (ids: readonly string[]): string[] =>
+  ids.length === 0
+    ? []
+    : [`it would lose ${count(ids.length, 'plan variant')} that cannot be read, such as ${ids[0]}`];
 
 /** Reads what a market has besides its plans, and counts the insurers of the plans that it is shown. */
 async function openVersion(folder: Folder, entry: MarketEntry | undefined) {

@@ -7,12 +7,13 @@ import type { Comparison } from './compare.ts';
 
 /** Returns a line, and indented ones for the details. */
 export function describeChange(change: Change): string[] {
-  const { state, planYear, result, reasons, former, entry, comparison } = change;
+  const { state, planYear, result, reasons, former, entry, comparison, outdated } = change;
   const name = `${state} ${planYear}`;
   if (result === 'held')
     return [
       `${name}: held${former ? `, so it keeps its ${describePlans(former)}` : ''}.`,
       ...reasons.map(toDetail),
+      ...(outdated ? [describeOutdated(outdated)] : []),
     ];
   if (entry === undefined) return [`${name}: removed.`];
   if (comparison === undefined) return [`${name}: ${describePlans(entry)}, unchanged.`];
@@ -31,6 +32,9 @@ export function describeChange(change: Change): string[] {
 }
 
 const toDetail = (clause: string): string => `  ${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`;
+
+const describeOutdated = ({ length }: readonly string[]): string =>
+  `  The plans that it keeps differ from the landscape file in ${count(length, 'county', 'counties')}. Quotes there get a note.`;
 
 const describePlans = ({ planCount, counties }: MarketEntry): string =>
   `${count(planCount, 'plan variant')} in ${count(counties.split(' ').filter(Boolean).length, 'county', 'counties')}`;

@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { rxTermsCredit } from '../../src/plan/drugs/catalog.ts';
 import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
+import type { Landscape } from '../../src/plan-files/landscape/landscape.ts';
 import {
   type Contents,
   folderFormat,
@@ -46,12 +47,22 @@ async function keepCheck(files: DataFiles, built: MarketEntry, kept: MarketEntry
   return await files.write<MarketIndex>({ ...now, sources });
 }
 
+/** What CMS files show about a market, besides its plans. */
+export interface FileFacts {
+  /** Those that it was checked against. */
+  readonly landscapes: readonly Landscape[];
+  /** The IDs of plans that the files list, but that could not be read. */
+  readonly unreadable: ReadonlySet<string>;
+}
+
 export class Edition {
   readonly org: string;
   /** The IDs of the plans that no quote can find, because they have no plan year, or neither a state nor counties. */
   readonly unplaced: string[] = [];
   readonly insurers = new Insurers();
   readonly drugs = new DrugFiles();
+  /** By `toKey`. */
+  readonly fileFacts = new Map<string, FileFacts>();
   readonly #plans = new PlanGroups();
   readonly #declared = new Map<string, MarketName & MarketDeclaration>();
   readonly #withdrawn = new Set<string>();

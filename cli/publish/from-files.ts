@@ -9,6 +9,7 @@ import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { type Declaration, describeDeclaration, settle } from '../../src/plan-files/declarations.ts';
+import type { Origin } from '../../src/plan-files/layout.ts';
 import { openFiles, type PlanFiles } from '../../src/plan-files/layouts.ts';
 import { readSteps } from '../../src/plan-files/steps.ts';
 import { unlessAborted } from '../../src/terminal/interrupt.ts';
@@ -23,7 +24,7 @@ import { toStepOptions } from '../import/reading.ts';
 import { Report } from '../import/report.ts';
 import { type Answer, maxLineBytes } from '../import/sender.ts';
 import { userPath } from '../user-path.ts';
-import type { Edition } from './edition.ts';
+import { type Edition, type FileFacts, toKey } from './edition.ts';
 import type { MarketName } from './options.ts';
 
 export interface FileOptions extends Reading {
@@ -67,10 +68,11 @@ export async function addFiles(
       options.signal.throwIfAborted();
       return refusal === undefined;
     },
-    declare(declaration) {
+    declare(declaration, facts) {
       // An operator's export also declares other organizations' markets, whose plans are refused.
       if (declaration.market.org !== edition.org) return;
       edition.declare(declaration.market, declaration.body);
+      if (facts !== undefined) edition.fileFacts.set(toKey(declaration.market), facts);
       bar.say(`Declared for ${describeDeclaration(declaration)}.`);
     },
   };
@@ -94,7 +96,7 @@ interface Intake {
    * @param converted the plan of a table that the line has. Its variants share their rates, which makes checks quicker
    */
   addLine(line: Line, converted?: Plan): Promise<boolean>;
-  declare(declaration: Declaration): void;
+  declare(declaration: Declaration, facts?: FileFacts): void;
 }
 
 /** Returns whether anything is not as the files say. */
@@ -110,12 +112,17 @@ async function readTables(
   const onTotal = (plans: number) => {
     total = plans;
   };
+  let landscapes: Origin['landscapes'] = [];
+  const onOrigin = (origin: Origin) => {
+    landscapes = origin.landscapes;
+  };
   const reading = {
     ...toStepOptions(org, options),
     stored: undefined,
     rules: undefined,
     markets: options.markets,
     onTotal,
+    onOrigin,
   };
   const report = new Report(`${path}.unreadable.ndjson`, bar, true, options);
   const read = () => report.watch(readSteps(files, reading));
@@ -127,9 +134,18 @@ async function readTables(
     }
     let done = 0;
     const refused: string[] = [];
+    const invalid: string[] = [];
     for await (const step of read()) {
-      if (step.kind === 'declaration') intake.declare(settle(step.declaration, refused));
-      if (step.kind !== 'decision' || step.decision.plan === undefined) continue;
+      if (step.kind === 'declaration')
+        intake.declare(
+          settle(step.declaration, refused),
+          toFacts(step.declaration, landscapes, [...invalid, ...refused]),
+        );
+      if (step.kind !== 'decision') continue;
+      if (step.decision.plan === undefined) {
+        invalid.push(step.decision.objectId);
+        continue;
+      }
       done++;
       const bytes = Buffer.from(toText(step.decision.plan));
       if (!(await intake.addLine({ number: done, end: done, bytes }, step.decision.plan)))
@@ -140,6 +156,16 @@ async function readTables(
     report.end();
   }
   return report.hasFaults;
+}
+
+/** Returns undefined unless the declaration is that of a market's source. A landscape file may be for another year. */
+function toFacts(
+  { body: { sources } }: Declaration,
+  landscapes: Origin['landscapes'],
+  unreadable: readonly string[],
+): FileFacts | undefined {
+  const isChecked = sources?.some(({ source }) => source.landscape !== 'unchecked');
+  return sources && { landscapes: isChecked ? landscapes : [], unreadable: new Set(unreadable) };
 }
 
 async function readJson(path: string | undefined, options: FileOptions, intake: Intake): Promise<boolean> {

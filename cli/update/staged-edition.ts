@@ -34,6 +34,8 @@ export class StagedEdition extends Edition {
       entry: await part.writeEntry(files, name, this.#findLive(name)),
       paths,
     });
+    const facts = part.fileFacts.get(toKey(name));
+    if (facts !== undefined) this.fileFacts.set(toKey(name), facts);
   }
 
   /** Whether a market is staged, and differs from the published one. */

@@ -55,6 +55,12 @@ const inPart = (zipCode: string, prices) => ({
   zipCodes: { [counties.TX]: [zipCode] },
   prices,
 });
+const withExtras = (plan) => ({
+  ...plan,
+  birthCost: 900,
+  attributes: { ...plan.attributes, draft: 'yes' },
+  documents: { brochure: 'https://example.com/brochure' },
+});
 const withChildDental = (plan) => ({
   ...plan,
   benefits: ['dental-checkup-child', 'basic-dental-child', 'major-dental-child'].map((code) => ({
@@ -99,7 +105,12 @@ test.each([
     toWhole([one]),
     'lost in Dallas County, TX',
   ],
-  ['the landscape file differs', all, toWhole(all, checked('differs')), "no longer agree with CMS's"],
+  [
+    'the landscape file differs',
+    all,
+    toWhole([makePlan(1, 410), two, other], checked('differs')),
+    "no longer agree with CMS's",
+  ],
 ])('a market is held if %s, until that is confirmed', async (_, plans, worse, reason) => {
   const { folder, run } = await open(toWhole(plans, checked('agrees')));
   const before = readAll(folder);
@@ -120,6 +131,8 @@ test.each([
     toWhole([{ ...one, premiums: [inPart('77004', { 0: 400 })] }, two, other]),
   ],
   ['the rates are not checked', all, toWhole(all)],
+  ['the same plans now differ from the landscape file', all, toWhole(all, checked('differs'))],
+  ['it loses what no quote uses', all.map(withExtras), toWhole(all)],
 ])('a market is not worse if %s', async (_, plans, next) => {
   const { run } = await open(toWhole(plans, checked('agrees')));
   expect(await run(next)).toMatchObject([{ result: 'replaced', reasons: [] }]);
@@ -128,15 +141,16 @@ test.each([
 /** Twenty plans of one insurer, and seven of another. The first are the cheapest. */
 const many = Array.from({ length: 27 }, (_, at) =>
   edit(
-    makePlan(at, 400 + at, { birthCost: 900, issuer: at < 20 ? 'Big' : 'Small' }),
+    makePlan(at, 400 + at, { planName: 'Silver', issuer: at < 20 ? 'Big' : 'Small' }),
     '11111',
     at < 20 ? '11111' : '22222',
   ),
 );
 const changeLast = (count: number, change) =>
   many.map((plan, at) => (at < many.length - count ? plan : change(plan)));
-const doubleRates = (plan) => withRates(plan, { prices: { 0: 2 * plan.premiums[0].prices[0] } });
-const dropField = ({ birthCost: _, ...plan }) => plan;
+const scaleRates = (factor: number) => (plan) =>
+  withRates(plan, { prices: { 0: factor * plan.premiums[0].prices[0] } });
+const dropField = ({ planName: _, ...plan }) => plan;
 const dropBenefits = (plan) => ({ ...plan, benefits: [] });
 const raiseCopays = (plan) => ({
   ...plan,
@@ -152,13 +166,13 @@ test.each([
     'a few plans lose a field',
     changeLast(5, dropField),
     'unchecked',
-    'most of birthCost from 5 plan variants',
+    'most of planName from 5 plan variants',
   ],
   [
     'the rates of a few plans move far',
-    changeLast(5, doubleRates),
+    changeLast(5, scaleRates(1.5)),
     'unchecked',
-    'premiums in 5 plan variants, by up to 100%',
+    'premiums in 5 plan variants, by up to 50%',
   ],
   [
     'all rates move a little',
@@ -166,7 +180,7 @@ test.each([
     'unchecked',
     'the benchmark in 1 county',
   ],
-  ['the landscape file confirms rates', many.map(doubleRates), 'agrees', 'premiums in 27 plan variants'],
+  ['the landscape file confirms rates', many.map(scaleRates(2)), 'agrees', 'premiums in 27 plan variants'],
   [
     'the landscape file confirms deductibles',
     many.map(dropLimits),
@@ -182,13 +196,20 @@ test.each([
 const zipCodes = ['77004', '77005', '77006'].map((zipCode) => ({ zipCode, counties: [counties.TX] }));
 
 test.each([
-  ['lose birthCost in 27 of 27 plan variants', many.map(dropField), {}],
-  ['lose birthCost in 6 of 7 plan variants of Small 22222', changeLast(6, dropField), {}],
+  ['lose planName in 27 of 27 plan variants', many.map(dropField), {}],
+  ['lose planName in 6 of 7 plan variants of Small 22222', changeLast(6, dropField), {}],
   ['lose benefits in 6 of 27', many.map((plan, at) => (at < 6 ? dropBenefits(plan) : plan)), {}],
-  ['move premiums in 6 plan variants', changeLast(6, doubleRates), {}],
+  ['move premiums in 6 plan variants', changeLast(6, scaleRates(1.5)), {}],
+  ['($426 to $852 a month), most in 22222TX', changeLast(1, scaleRates(2)), {}],
   [
     'move the benchmark in 1 county',
-    many.map((plan, at) => (at < 2 ? withRates(plan, { prices: { 0: 200 } }) : plan)),
+    many.map((plan, at) => (at < 2 ? withRates(plan, { prices: { 0: 400, 64: 280 } }) : plan)),
+    checked('agrees'),
+  ],
+  ['move the benchmark in 1 county', many.map((plan) => ({ ...plan, ehbShare: 0.5 })), checked('agrees')],
+  [
+    'move the benchmark in 1 county',
+    many.map((plan, at) => (at < 2 ? withRates(plan, { prices: { 0: 280 } }) : plan)),
     {},
   ],
   ['move the expected cost of care', many.map(raiseCopays), checked('agrees')],

@@ -155,7 +155,9 @@ test('after the loss of any column or file, the answers stay, or the report name
     const isHeld = report.includes('TX 2027: held');
     const isSame = Bun.deepEquals(answers, right);
     if (isHeld) expect([code, isSame]).toEqual([1, true]);
-    if (!isSame) expect(report).toContain(fields[fault.column] ?? 'nothing, because no answer may change');
+    const isLink = fault.file === 'network-puf.zip' || fault.column === 'NetworkId';
+    const field = isLink ? 'documents.providerDirectory' : fields[fault.column];
+    if (!isSame) expect(report).toContain(field ?? 'nothing, because no answer may change');
     seen.add(isHeld ? 'held' : isSame ? 'same' : 'named');
   });
   const examples = faults
@@ -172,5 +174,20 @@ test('without any one optional file, the market is unchanged, and the report is 
     expect([code, report]).toEqual([0, expect.stringMatching(/^TX 2027: .*unchanged\.\nNo plans changed/)]);
     expect(report).toContain(`Could not download ${file}`);
     expect(report.trim().split('\n').length).toBeLessThan(10);
+  }
+}, 60_000);
+
+test('an optional file that cannot be read counts as missing', async () => {
+  const { update } = await start();
+  for (const [file, column] of [
+    ['network-puf.zip', 'NetworkURL'],
+    ['network-puf.zip', 'NetworkName'],
+    ['network-puf.zip', ''],
+    ['individual_market_medical.zip', 'FIPS County Code'],
+    ['plan-id-crosswalk-puf.zip', 'PlanID_2026'],
+  ]) {
+    const { code, report } = await update({ file, column, damage: column ? 'rename' : 'empty' });
+    expect([code, report]).toEqual([0, expect.stringMatching(/^TX 2027: .*unchanged\./)]);
+    expect(report).toContain(`Could not read ${file}`);
   }
 }, 60_000);

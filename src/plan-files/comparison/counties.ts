@@ -1,6 +1,7 @@
 /** Compares what each county of a market has: its benchmarks, by the rule that quotes use, and its landscape check. */
 import { groupBy } from '../../lib/group-by.ts';
 import { stateOfCounty } from '../../places/counties.ts';
+import { listSoldCounties } from '../../plan/document/stated-rates.ts';
 import { countsTowardBenchmark, findKind } from '../../plan/kind.ts';
 import { checkAgainst, type DeclaredPlans } from '../../plan/rating/declaration.ts';
 import { withoutMixing } from '../../plan/rating/fictional.ts';
@@ -9,7 +10,8 @@ import { ageBands } from '../../plan/rating/premium.ts';
 import { type PlanCard, toPlanCard, toRateCard } from '../../plan/rating/rate-card.ts';
 import { findBenchmark } from '../../plan/subsidy/benchmark.ts';
 import type { Plan } from '../../plan/types.ts';
-import { family, listCounties, type Move } from './amounts.ts';
+import type { Move } from './moves.ts';
+import { family } from './terms.ts';
 
 /** Every age, because one unreadable rate takes the credit from that age alone. */
 const households = [...ageBands.map((age) => [{ age }]), family];
@@ -42,8 +44,10 @@ export interface Benchmarks {
 
 export function compareBenchmarks(state: string, planYear: number, ...versions: [Version, Version]) {
   const [readOld, readNew] = [openCounties(planYear, versions[0]), openCounties(planYear, versions[1])];
-  const all = listCounties(versions.flatMap(({ plans }) => plans.cards.flatMap(({ rates }) => rates)));
-  const own = all.filter((county) => stateOfCounty(county) === state).sort();
+  const all = listSoldCounties({
+    premiums: versions.flatMap(({ plans }) => plans.cards.flatMap(({ rates }) => rates)),
+  });
+  const own = all.filter((county) => stateOfCounty(county) === state);
   const result: Benchmarks = { before: 0, after: 0, lost: [], moves: [] };
   for (const counties of groupBy(own, (county) => toKey(readOld(county)) + toKey(readNew(county))).values()) {
     const [county = ''] = counties;
@@ -106,7 +110,3 @@ const listBenchmarks = (market: Market, zipCodes: readonly string[]) =>
       return 'reason' in benchmark ? undefined : benchmark;
     }),
   );
-
-/** Returns what the landscape file said about a county. */
-export const findCheck = ({ sources = [] }: DeclaredPlans, county: string) =>
-  sources.find(({ counties }) => counties?.includes(county) ?? true)?.source.landscape;

@@ -2,17 +2,17 @@
 import { count } from '../../lib/count.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import { toMoney } from '../../plan/care/cost-sharing.ts';
-import { type Move, toShare } from './amounts.ts';
 import { sumTallies } from './fields.ts';
 import type { Measures } from './market-change.ts';
+import { findLargest, type Move, toShare } from './moves.ts';
+import type { TermMove } from './terms.ts';
 
 /** Returns clauses, such as `it changes planName in 7 plan variants`. */
 export function listChanges({
   insurers,
   addedVariants,
-  premiums,
+  moves: { premiums, care },
   benchmarks,
-  care,
   lists,
 }: Measures): string[] {
   const tallies = sumTallies(insurers.map((insurer) => insurer.tallies));
@@ -58,14 +58,29 @@ const amounts = {
 
 /** Such as `premiums in 7 plan variants, by up to 50% ($400 to $200 a month)`. Undefined without moves. */
 export function describeMove(amount: keyof typeof amounts, moves: readonly Move[]): string | undefined {
-  const [largest] = moves.toSorted((a, b) => toShare(b) - toShare(a));
+  const largest = findLargest(moves);
   if (largest === undefined) return undefined;
   const [name, period] = amounts[amount];
   const where =
     amount === 'benchmarks'
       ? count(new Set(moves.flatMap(({ counties }) => counties)).size, 'county', 'counties')
       : count(moves.length, 'plan variant');
-  const [from, to] = [largest.from, largest.to].map((cents) => toMoney(Math.round(cents / 100)));
-  const percent = Math.max(1, Math.round(toShare(largest) * 100)).toLocaleString('en-US');
-  return `${name} in ${where}, by up to ${percent}% (${from} to ${to} ${period})`;
+  const write = (cents: number) => toMoney(Math.round(cents / 100));
+  const { from, to } = largest;
+  const range =
+    to === undefined ? `${write(from)} ${period} to none` : `${write(from)} to ${write(to)} ${period}`;
+  return `${name} in ${where}${describeShare(largest)} (${range})`;
+}
+
+/** Such as `ehbShare in 7 plan variants, by up to 50% (1 to 0.5)`, for moves of one field. */
+export function describeTerm(moves: readonly TermMove[]): string | undefined {
+  const largest = findLargest(moves);
+  if (largest === undefined) return undefined;
+  const { field, from, to = 'none' } = largest;
+  return `${field} in ${count(moves.length, 'plan variant')}${describeShare(largest)} (${from} to ${to})`;
+}
+
+function describeShare(move: Move): string {
+  if (move.from === 0 || move.to === undefined) return '';
+  return `, by up to ${Math.max(1, Math.round(toShare(move) * 100)).toLocaleString('en-US')}%`;
 }

@@ -26,6 +26,16 @@ export const openTally = (tallies: Tallies, field: string): Tally =>
 const ignored = new Set(['_org', 'objectId', 'objectType', 'code', 'tier']);
 const derived = 'planCostShares.copay';
 
+/** Links, remarks, and other fields that change no price, rank, or filter of a quote. Any field not named here does. */
+const unquoted = [
+  /^(?:documents|linkedPlanServices|birthCost|diabetesCost|fractureCost)\b/,
+  /^attributes\.(?!(?:hsaEligible|referralRequired|designType|dentalOnly|variant|hiosPlanId)$)/,
+  /^benefits\.(?:text|exclusions|notes)$/,
+  /\.otherTiers\b/,
+];
+
+export const isQuoted = (field: string): boolean => !unquoted.some((pattern) => pattern.test(field));
+
 /** Their keys are ages, counties, or family tiers, not fields. */
 const tables = new Set(['prices', 'tobaccoPrices', 'familyPrices', 'zipCodes']);
 

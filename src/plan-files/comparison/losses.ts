@@ -1,20 +1,20 @@
 /**
- * The one rule for whether a market gets worse: something that it had collapses, or amounts move far and no landscape
- * file confirms them. A correction of a few plans does neither.
+ * The one rule for whether a market gets worse: something that its quotes use collapses, or amounts move far and no
+ * landscape file confirms them. A correction of a few plans does neither, unless it is extreme.
  */
 import { count } from '../../lib/count.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import { counties as allCounties } from '../../places/counties.ts';
+import { toShownId } from '../../plan/id.ts';
 import { nameCounties } from '../../plan/quote/source.ts';
-import { farShare, type Move, toShare } from './amounts.ts';
-import { describeMove, nameFields } from './describe.ts';
-import { sumTallies, type Tallies } from './fields.ts';
-import { essentials, type Measures, type PlanMove } from './market-change.ts';
+import { describeMove, describeTerm, nameFields } from './describe.ts';
+import { isQuoted, sumTallies, type Tallies } from './fields.ts';
+import { essentials, type Measures } from './market-change.ts';
+import { findLargest, isExtreme, isFar } from './moves.ts';
+import type { PlanMove } from './plan-moves.ts';
 
 /** So many plans, with all their variants, are a correction, unless they are most of the market. */
 const fewPlans = 5;
-/** In cents a year. A fifth of the cost of care in a Silver 94 plan is one copay. */
-const farCareCost = 100_00;
 
 /** These list the rates that are missing, so their loss is a gain. */
 const gaps = /^premiums\.unknown/;
@@ -42,7 +42,7 @@ function listCollapses({ insurers }: Measures, isMany: IsMany): string[] {
     [...tallies].filter(([field, { had, lost, losers }]) => {
       // A plan without rates or benefits is no correction, however many others keep theirs.
       const isMost = lost > had / 2 || field === 'premiums' || field === 'benefits';
-      return isMost && isMany(losers.size) && !gaps.test(field);
+      return isMost && isMany(losers.size) && isQuoted(field) && !gaps.test(field);
     });
   const describe = (collapsed: ReturnType<typeof listCollapsed>, whose: string) =>
     [...groupBy(collapsed, ([field, { had, lost }]) => toLoss(field, had, lost))].map(([text, group]) => {
@@ -67,20 +67,33 @@ function listCollapses({ insurers }: Measures, isMany: IsMany): string[] {
 const toLoss = (field: string, had: number, lost: number) =>
   `${field === 'plans' ? '' : 'in '}${lost.toLocaleString('en-US')} of ${count(had, 'plan variant')}`;
 
-function listFarMoves({ premiums, care, benchmarks, isConfirmed }: Measures, isMany: IsMany): string[] {
-  const isUnexplained = (move: Move & { readonly isListed?: boolean }) =>
-    toShare(move) > farShare && (move.isListed === false || !move.counties.every(isConfirmed));
-  const ifMany = (moves: readonly PlanMove[]) =>
-    isMany(new Set(moves.map(({ planId }) => planId)).size) ? moves : [];
-  const costly = care.filter(({ from, to }) => Math.abs(to - from) > farCareCost);
+const countPlans = (moves: readonly PlanMove[]): number => new Set(moves.map(({ planId }) => planId)).size;
+
+function listFarMoves({ moves, benchmarks, isConfirmed }: Measures, isMany: IsMany): string[] {
+  const { premiums, care, departures, terms } = moves.unconfirmed;
+  // In a small market, too, a few plans may correct a copay or a service area.
+  const isOverFew: IsMany = (plans) => plans > fewPlans;
+  function explain<Each extends PlanMove>(
+    all: readonly Each[],
+    isTooMany: IsMany,
+    describe: (held: readonly Each[]) => string | undefined,
+  ): string[] {
+    const held = isTooMany(countPlans(all)) ? all : all.filter(isExtreme);
+    const largest = findLargest(held);
+    return largest === undefined ? [] : [`move ${describe(held)}, most in ${toShownId(largest.planId)}`];
+  }
+  // One plan can move everybody's tax credit.
+  const credits = benchmarks.moves.filter((move) => isFar(move) && !move.counties.every(isConfirmed));
+  const left = isOverFew(countPlans(departures)) ? departures.flatMap(({ counties }) => counties) : [];
   return [
-    describeMove('premiums', ifMany(premiums.filter(isUnexplained))),
-    // One plan can move everybody's tax credit.
-    describeMove('benchmarks', benchmarks.moves.filter(isUnexplained)),
-    describeMove('care', ifMany(costly.filter(isUnexplained))),
-  ].flatMap((text) =>
-    text === undefined ? [] : `it would move ${text}, and no landscape file confirms that`,
-  );
+    ...explain(premiums, isMany, (held) => describeMove('premiums', held)),
+    ...sayWhere([...new Set(left)], `remove premiums of ${count(departures.length, 'plan variant')}`),
+    ...(credits.length === 0 ? [] : [`move ${describeMove('benchmarks', credits)}`]),
+    ...explain(care, isMany, (held) => describeMove('care', held)),
+    ...[...groupBy(terms, ({ field }) => field).values()].flatMap((all) =>
+      explain(all, isOverFew, describeTerm),
+    ),
+  ].map((text) => `it would ${text}, and no landscape file confirms that`);
 }
 
 function sayWhere(counties: readonly string[], text: string): string[] {

@@ -3,21 +3,15 @@
  * a time, and keeps only counts and the rates of the plans that can decide a benchmark.
  */
 import { canonical } from '../../json/canonical.ts';
+import { listSoldCounties } from '../../plan/document/stated-rates.ts';
 import { findHiosIssuerId, toShownId } from '../../plan/id.ts';
 import { findKind, isYes } from '../../plan/kind.ts';
-import { toPlanCard } from '../../plan/rating/rate-card.ts';
 import type { MarketDeclaration, Plan } from '../../plan/types.ts';
 import { getOrAdd } from '../cms/values.ts';
-import {
-  listCounties,
-  listPremiumMoves,
-  type Move,
-  measureCare,
-  movesSurcharge,
-  toShare,
-} from './amounts.ts';
-import { BenchmarkCards, type Benchmarks, compareBenchmarks, findCheck } from './counties.ts';
-import { type ComparedPlan, openTally, type Tallies, tallyFields } from './fields.ts';
+import { BenchmarkCards, type Benchmarks, compareBenchmarks } from './counties.ts';
+import { type Evidence, findCheck } from './evidence.ts';
+import { type ComparedPlan, isQuoted, openTally, type Tallies, tallyFields } from './fields.ts';
+import { PlanMoves } from './plan-moves.ts';
 
 /** What a quote cannot do without. `plans` stands for the plan itself. */
 export const essentials = {
@@ -35,27 +29,19 @@ export interface Insurer {
   readonly has: Set<string>;
 }
 
-/** The largest move of an amount in one plan variant. */
-export interface PlanMove extends Move {
-  readonly planId: string;
-  /** Whether the landscape file lists the amounts that have moved. */
-  readonly isListed: boolean;
-}
-
 export interface Measures {
   readonly insurers: readonly Insurer[];
   /** Real plans before, each once with all its variants. */
   readonly planCount: number;
   readonly addedVariants: number;
   readonly hasOnlyExamples: boolean;
-  readonly premiums: readonly PlanMove[];
-  readonly care: readonly PlanMove[];
+  readonly moves: PlanMoves;
   readonly benchmarks: Benchmarks;
   /** The lists that are declared about the market and differ, with their lengths. */
   readonly lists: readonly { readonly name: string; readonly before: number; readonly after: number }[];
-  /** The counties that agreed with the landscape file, and now differ from it. */
+  /** The counties that agreed with the landscape file, and now differ from it. Empty if the plans are the same. */
   readonly contradicted: readonly string[];
-  /** Whether the new plans agree with the landscape file in a county. */
+  /** Whether the landscape file confirms a county's new benchmarks. */
   isConfirmed(county: string): boolean;
 }
 
@@ -71,15 +57,18 @@ export class MarketChange {
   readonly #insurers = new Map<string | undefined, Insurer>();
   readonly #planIds = new Set<string>();
   readonly #cards = { before: new BenchmarkCards(), after: new BenchmarkCards() };
-  readonly #premiums: PlanMove[] = [];
-  readonly #care: PlanMove[] = [];
-  #listCareMoves: ReturnType<typeof measureCare> | undefined;
+  readonly #moves: PlanMoves;
+  #isChanged = false;
   #addedVariants = 0;
   #hasOnlyExamples = true;
 
-  constructor({ state, planYear }: { readonly state: string; readonly planYear: number }) {
+  constructor(
+    { state, planYear }: { readonly state: string; readonly planYear: number },
+    evidence: Evidence,
+  ) {
     this.#state = state;
     this.#planYear = planYear;
+    this.#moves = new PlanMoves(state, planYear, evidence);
   }
 
   /** Adds a plan variant as it was and as it would be. For one that is known to be the same, pass one object twice. */
@@ -90,6 +79,7 @@ export class MarketChange {
     const [before, after] = [former, next].map((plan) => (plan && isReal(plan) ? plan : undefined));
     const plan = before ?? after;
     if (plan === undefined) return;
+    this.#isChanged ||= before === undefined || after === undefined;
     // An insurer without a HIOS ID may have corrected its name, so a plan stays with its former one.
     const { tallies, has } = this.#openInsurer(plan);
     if (after !== undefined) {
@@ -109,14 +99,18 @@ export class MarketChange {
     if (after === undefined) {
       plans.lost++;
       plans.losers.add(planId);
-    } else this.#addMoves(planId, before, after, tallyFields(tallies, planId, before, after));
+      return;
+    }
+    const fields = tallyFields(tallies, planId, before, after).filter(isQuoted);
+    this.#isChanged ||= fields.length > 0;
+    this.#moves.add(before, after, fields);
   }
 
   /** Takes what is declared about each version. */
   measure(before: MarketDeclaration, after: MarketDeclaration): Measures {
     const cards = this.#cards;
     const counties = new Set([
-      ...listCounties(cards.before.cards.flatMap(({ rates }) => rates)),
+      ...listSoldCounties({ premiums: cards.before.cards.flatMap(({ rates }) => rates) }),
       ...(before.sources ?? []).flatMap((each) => each.counties ?? []),
     ]);
     return {
@@ -124,8 +118,7 @@ export class MarketChange {
       planCount: this.#planIds.size,
       addedVariants: this.#addedVariants,
       hasOnlyExamples: this.#hasOnlyExamples,
-      premiums: this.#premiums,
-      care: this.#care,
+      moves: this.#moves,
       benchmarks: compareBenchmarks(
         this.#state,
         this.#planYear,
@@ -137,9 +130,11 @@ export class MarketChange {
         return canonical(old) === canonical(now) ? [] : { name, before: old.length, after: now.length };
       }),
       contradicted: [...counties].filter(
-        (county) => findCheck(before, county) === 'agrees' && findCheck(after, county) === 'differs',
+        (county) =>
+          this.#isChanged && findCheck(before, county) === 'agrees' && findCheck(after, county) === 'differs',
       ),
-      isConfirmed: (county) => findCheck(after, county) === 'agrees',
+      isConfirmed: (county) =>
+        findCheck(after, county) === 'agrees' && !this.#moves.unconfirmed.counties.has(county),
     };
   }
 
@@ -151,23 +146,5 @@ export class MarketChange {
       tallies: new Map(),
       has: new Set<string>(),
     }));
-  }
-
-  #addMoves(planId: string, before: Plan, after: Plan, fields: readonly string[]): void {
-    if (fields.length === 0) return;
-    const [old, now] = [toPlanCard(before), toPlanCard(after)];
-    const isListed = now.kind.market === 'individual' && !now.kind.isDental;
-    const keepLargest = (list: PlanMove[], moves: readonly Move[], isListed: boolean) => {
-      const [largest] = moves.toSorted((a, b) => toShare(b) - toShare(a));
-      if (largest !== undefined) list.push({ ...largest, planId, isListed });
-    };
-    // The landscape file has no tobacco rates.
-    keepLargest(this.#premiums, listPremiumMoves(old, now), isListed && !movesSurcharge(old, now));
-    if (now.kind.isDental || !before.benefits?.length || !after.benefits?.length) return;
-    this.#listCareMoves ??= measureCare(this.#state, this.#planYear);
-    // The landscape check covers deductibles and maximums, but not copays.
-    const hasOtherLimits = fields.some((field) => field.startsWith('planCostShares'));
-    const hasOtherPrices = fields.includes('benefits.copay') || fields.includes('benefits.coinsurance');
-    keepLargest(this.#care, this.#listCareMoves(old, now), isListed && hasOtherLimits && !hasOtherPrices);
   }
 }

@@ -7,6 +7,7 @@ import { checkMarkets } from '../landscape/check.ts';
 import type { Landscape } from '../landscape/landscape.ts';
 import { QuotedPlans } from '../landscape/quoted-plans.ts';
 import type { MarketFact } from '../layout.ts';
+import { fromLandscapes } from './evidence.ts';
 import { MarketChange, type Measures } from './market-change.ts';
 
 export interface StoredMarket {
@@ -24,7 +25,7 @@ export interface StoredMarket {
 
 export async function measureStoredMarket(market: StoredMarket): Promise<Measures> {
   const { name, objectIds, declared, landscapes } = market;
-  const change = new MarketChange(name);
+  const change = new MarketChange(name, fromLandscapes(landscapes, name));
   const quoted = new QuotedPlans();
   for (const group of inGroups(market.deciders, maxConcurrent)) {
     for (const decision of await Promise.all(group.map((decide) => decide()))) {

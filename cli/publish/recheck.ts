@@ -1,0 +1,31 @@
+/** Checks the plans that a held market keeps against the new landscape file, so that they claim no outdated agreement. */
+import { findCheck } from '../../src/plan-files/comparison/evidence.ts';
+import { checkMarkets } from '../../src/plan-files/landscape/check.ts';
+import type { Landscape } from '../../src/plan-files/landscape/landscape.ts';
+import { QuotedPlans } from '../../src/plan-files/landscape/quoted-plans.ts';
+import type { Folder } from '../../src/published/folder.ts';
+import type { MarketEntry, MarketIndex } from '../../src/published/format.ts';
+import { unlessDamaged } from './data-files.ts';
+import { readPlans } from './published-plans.ts';
+
+/** Returns the counties that no longer agree, and the index that says so; undefined if there are none. */
+export async function recheck(
+  folder: Folder,
+  live: MarketEntry,
+  landscapes: readonly Landscape[],
+): Promise<{ readonly counties: readonly string[]; readonly index: MarketIndex } | undefined> {
+  const index = await unlessDamaged(folder.read(live.index));
+  const agreeing = index?.sources?.find(({ source }) => source.landscape === 'agrees');
+  if (index === undefined || agreeing === undefined || landscapes.length === 0) return undefined;
+  const quoted = new QuotedPlans();
+  for await (const plan of readPlans(folder, [live])) quoted.add(plan);
+  const name = { org: folder.manifest.org, state: live.state, planYear: live.planYear };
+  const [comparison] = checkMarkets([{ name, quoted }], landscapes, false).comparisons;
+  const counties = comparison
+    ?.listCounties('differs')
+    .filter((county) => findCheck(index, county) === 'agrees');
+  if (!counties?.length) return undefined;
+  // The first source that applies to a county counts.
+  const differing = { source: { ...agreeing.source, landscape: 'differs' as const }, counties };
+  return { counties, index: { ...index, sources: [differing, ...(index.sources ?? [])] } };
+}

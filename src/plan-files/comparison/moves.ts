@@ -1,0 +1,32 @@
+/** How far an amount moves between two versions of a market. */
+
+/** An amount that differs. Money is in cents, except in a plan's terms. */
+export interface Move {
+  readonly from: number;
+  /** Undefined if it vanishes. */
+  readonly to: number | undefined;
+  /** Where shoppers see it. */
+  readonly counties: readonly string[];
+}
+
+type Amounts = Pick<Move, 'from' | 'to'>;
+
+const farShare = 0.2;
+/** A little under 2, so that rounding hides no amount that was doubled or halved. */
+const extremeFactor = 1.99;
+
+export const toShare = ({ from, to = 0 }: Amounts): number => Math.abs(to - from) / from;
+
+const toFactor = ({ from, to }: Amounts): number =>
+  to === undefined ? Number.POSITIVE_INFINITY : Math.max(from / to, to / from);
+
+export const isFar = (move: Amounts): boolean => move.to === undefined || toShare(move) > farShare;
+
+export const isExtreme = (move: Amounts): boolean => toFactor(move) >= extremeFactor;
+
+/** A fall to a tenth is as large as a rise to ten times as much. */
+export function findLargest<Each extends Move>(moves: readonly Each[]): Each | undefined {
+  let [largest] = moves;
+  for (const move of moves) if (largest && toFactor(move) > toFactor(largest)) largest = move;
+  return largest;
+}
