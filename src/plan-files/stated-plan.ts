@@ -1,7 +1,7 @@
 /** What the files of any layout state about a plan, and how that is merged with a stored one. */
 import { doubtDeductible } from '../plan/document/implausible.ts';
+import type { RatedPlan } from '../plan/document/match-rates.ts';
 import { findCopayAfter, mergePlans } from '../plan/document/merge.ts';
-import type { RatedPlan } from '../plan/document/merge-rates.ts';
 import type { MergeRules, RateFault } from '../plan/document/stated-rates.ts';
 import type { Plan, Premium } from '../plan/types.ts';
 import type { Place, UnreadableCell } from '../sheets/row.ts';

@@ -1,5 +1,5 @@
 import { ExplainedError } from '../../lib/explained-error.ts';
-import { nameRates } from '../../plan/document/merge-rates.ts';
+import { nameRates } from '../../plan/document/rate-periods.ts';
 import type { Plan } from '../../plan/types.ts';
 import { toCsv } from '../../sheets/csv.ts';
 import type { SheetCell } from '../../sheets/sheet.ts';

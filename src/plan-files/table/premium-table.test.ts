@@ -56,6 +56,27 @@ test.each(['N/A', '-', 'None', '#N/A', '1100*', '0', '9999'])(
   },
 );
 
+test('the counties of a rating area may have rows and rates of their own', async () => {
+  const rows = [header, 'P,2026,1,01001,300,,', 'P,2026,1,01003,350,,'];
+  const premiums = [
+    { ...area, prices: { 0: 300 } },
+    { ...area, counties: ['01003'], prices: { 0: 350 } },
+  ];
+  expect(await read(rows.join('\n'))).toEqual({ premiums, said: [] });
+  const change = (lines, stored) =>
+    importRates(
+      lines.map((line) => [line]),
+      { ...plan, premiums: stored },
+    );
+  const changed = await change([header, 'P,2026,1,01001,310,,'], premiums);
+  expect(changed.plan.premiums).toEqual([{ ...area, prices: { 0: 310 } }, premiums[1]]);
+  const joined = [{ ...premiums[0], counties: ['01001', '01003'] }];
+  expect(await change(rows, joined)).toMatchObject({
+    plan: { premiums: joined },
+    cells: [{ row: 3, problem: expect.stringContaining('another part of rating area 1 in 01001, 01003') }],
+  });
+});
+
 test('two rates for one age are a contradiction', async () => {
   const { premiums, said } = await read(
     `${header}\nP,2026,1,01001,300,900,1200\nP,2026,1,01001,300,950,1200`,

@@ -3,7 +3,9 @@ import { ExplainedError } from '../../lib/explained-error.ts';
 import { stateOfCounty } from '../../places/counties.ts';
 import type { RateList } from '../../plan/document/age-rates.ts';
 import { collect, present } from '../../plan/document/make.ts';
-import { mergeRates, type RatedPlan } from '../../plan/document/merge-rates.ts';
+import type { RatedPlan } from '../../plan/document/match-rates.ts';
+import { mergeRates } from '../../plan/document/merge-rates.ts';
+import { areApart, hasPlaces, type Places } from '../../plan/document/rate-places.ts';
 import { listCounties, type StatedRates } from '../../plan/document/stated-rates.ts';
 import { familyTiers } from '../../plan/rating/household.ts';
 import { ageBands, type Rate } from '../../plan/rating/premium.ts';
@@ -147,11 +149,14 @@ function readPlanRates(id: string, planYear: string, rows: readonly [TableRow, .
     if (known === undefined) periods.set(key, { period, rows: [each] });
     else known.rows.push(each);
   }
-  // Rows for the same period are merged, and cells that contradict each other are reported.
-  const stated = [...periods.values()].flatMap(({ period, rows: same }) => {
-    const rates = readRates(new Row(same, report), period);
-    return rates === undefined ? [] : [{ ...rates, place: same[0].place }];
-  });
+  // Rows for the same period and places are merged, and cells that contradict each other are reported.
+  const stated = [...periods.values()].flatMap(({ period, rows: ofPeriod }) =>
+    splitByPlace(ofPeriod).flatMap((same) => {
+      const rates = readRates(new Row(same, report), period);
+      const isAreaWide = same.length > 1 && !same.map(readPlaces).every(hasPlaces);
+      return rates === undefined ? [] : [{ ...rates, isAreaWide, place: same[0].place }];
+    }),
+  );
   return {
     id,
     planYear,
@@ -176,6 +181,20 @@ function readPlanRates(id: string, planYear: string, rows: readonly [TableRow, .
       return { premiums, missing, cells: [...cells, ...refused] };
     },
   };
+}
+
+function readPlaces(tableRow: TableRow): Places {
+  // Unreadable cells are reported with the rates.
+  const row = new Row([tableRow], () => {});
+  return present({ counties: row.read('counties', readCounties), zipCodes: row.read('zipCodes', readParts) });
+}
+
+/** The rows of one period stand alone if each has places of its own. */
+function splitByPlace(rows: [TableRow, ...TableRow[]]): [TableRow, ...TableRow[]][] {
+  if (rows.length === 1) return [rows];
+  const places = rows.map(readPlaces);
+  const isSplit = places.every((one, at) => places.slice(0, at).every((other) => areApart(one, other)));
+  return isSplit ? rows.map((row) => [row]) : [rows];
 }
 
 /** Returns the counties that rates would add outside the plan's state. */

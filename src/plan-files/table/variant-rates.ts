@@ -1,6 +1,6 @@
 /** A plan's variants share their rates, so a table's rates for variant 01 apply to all of them. */
 
-import type { RatedPlan } from '../../plan/document/merge-rates.ts';
+import type { RatedPlan } from '../../plan/document/match-rates.ts';
 import { areSameRates } from '../../plan/document/stated-rates.ts';
 import { splitVariant, toObjectId, variantLabels } from '../../plan/id.ts';
 import type { Plan } from '../../plan/types.ts';

@@ -4,8 +4,7 @@ import type { Premium } from '../types.ts';
 import { expandAges, mergeAges, type RateList, type StoredAges } from './age-rates.ts';
 import { doubtLastAge, doubtRate } from './implausible.ts';
 import { present } from './make.ts';
-
-type Places = Pick<Premium, 'counties' | 'zipCodes'>;
+import type { Places } from './rate-places.ts';
 
 export interface StatedRates
   extends Places,
@@ -17,6 +16,8 @@ export interface StatedRates
   readonly dateColumns: readonly ('validFrom' | 'validTo')[];
   /** Whether it lacks dates, a last age, tobacco rates or tiers only if the plan has none, as in CMS files. */
   readonly isComplete: boolean;
+  /** Whether some of its values come from a row without places, which may mean any entry of the rating area. */
+  readonly isAreaWide?: boolean;
 }
 
 /** A stated value that is not used. */
