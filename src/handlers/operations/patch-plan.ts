@@ -9,8 +9,9 @@ import type { StoredPlan } from '../../store/stored-plan.ts';
 import { changePlan, toResult } from '../change-plan.ts';
 import { type Context, toCaller } from '../context.ts';
 import { jsonPatch, PatchError } from '../patch/json-patch.ts';
-import { mergeById } from '../patch/merge-by-id.ts';
 import { mergePatch } from '../patch/merge-patch.ts';
+import { mergePartialPlan } from '../patch/partial-plan.ts';
+import { UnclearRates } from '../patch/patch-rates.ts';
 import { notFound, scopeMissing } from '../problems.ts';
 import { refuseReservedIds } from '../reserved-ids.ts';
 
@@ -48,6 +49,12 @@ function patch(body: Body, present: StoredPlan, maxBytes: number, strict: boolea
       return {
         refused: problem('patch-not-applicable', { detail: `Nothing was changed: ${error.message}.` }),
       };
+    }
+    if (error instanceof UnclearRates) {
+      const detail =
+        'Nothing was changed. To replace all rates, send the patch as application/merge-patch+json.';
+      const errors = [{ pointer: error.pointer, detail: error.message }];
+      return { refused: problem('patch-not-applicable', { detail, errors }) };
     }
     if (!(error instanceof PatchError)) throw error;
     const code = error.kind === 'test-failed' ? 'patch-test-failed' : 'patch-not-applicable';
@@ -94,7 +101,7 @@ function apply(body: Body, text: string, maxBytes: number): JsonValue {
   const plan = JSON.parse(text) as JsonObject;
   switch (body.type) {
     case 'application/json':
-      return mergeById(plan, body.value as JsonObject);
+      return mergePartialPlan(plan, body.value as JsonObject);
     case 'application/merge-patch+json':
       return mergePatch(plan, body.value as JsonObject);
     case 'application/json-patch+json':

@@ -62,19 +62,6 @@ describe('a merged part', () => {
     });
   });
 
-  test('changes the premium with its rating area and first day, and adds any other', () => {
-    const [always, july] = [
-      { ratingArea: 1, monthly: 300 },
-      { ratingArea: 1, validFrom: '2026-07-01', monthly: 310 },
-    ];
-    const added = [
-      { ...july, ratingArea: 2 },
-      { ...july, validFrom: '2026-10-01' },
-    ];
-    const changed = [{ ...always, monthly: 301 }, { ...july, monthly: 311 }, ...added];
-    expect(merge({ premiums: [always, july] }, { premiums: changed })).toEqual({ premiums: changed });
-  });
-
   test('is added again if an earlier part has replaced its object', () => {
     const parts = { one: { objectId: 'b' }, list: [{ objectId: 'a', y: 2 }] };
     expect(merge({ one: { objectId: 'a', x: 1 }, list: [] }, parts)).toEqual(parts);

@@ -3,8 +3,7 @@ import { copy, isObject, type Json, type JsonObject, member, setMember } from '.
 
 /**
  * Merges parts of a plan into the plan, which is changed. An object is identified by its `objectId`, wherever it is in
- * the plan, and within its list the price of a network tier by its `tier`, and a premium by its rating area and first
- * day. Values that are not objects replace the old
+ * the plan, and within its list the price of a network tier by its `tier`. Values that are not objects replace the old
  * value; a list keeps its items and receives new ones. Merging the same parts again changes nothing.
  *
  * If a property holds one object, and the part has an object with an id that is not in the plan, the new object
@@ -74,8 +73,19 @@ function mergeItem(list: Json[], depth: number, item: Json, merging: Merging): v
     items.set(key, added);
     list.push(added);
   } else if (isObject(present) && isObject(item) && readIdentity(item) !== undefined) {
-    mergeObject({ object: present, depth }, item, merging);
+    if (!isRepeated(item, list)) mergeObject({ object: present, depth }, item, merging);
   }
+}
+
+/** The contract allows no more. */
+const maxTiers = 10;
+
+/** A plan may list a network tier twice, and the values of one must not go into the other when they are sent back. */
+function isRepeated(tier: JsonObject, list: readonly Json[]): boolean {
+  const values = Object.entries(tier);
+  return list
+    .slice(0, maxTiers)
+    .some((each) => isObject(each) && values.every(([name, value]) => member(each, name) === value));
 }
 
 /** Returns what identifies an item without an `objectId` in its list: its identity, or else all of it. */
@@ -83,11 +93,9 @@ function keyOf(item: Json): string {
   return canonical((isObject(item) ? readIdentity(item) : undefined) ?? item);
 }
 
-/** Returns the members that identify the price of a network tier, or a premium. */
-function readIdentity(item: JsonObject): JsonObject | undefined {
-  const { tier, ratingArea, validFrom = null } = item;
-  if (typeof tier === 'string') return { tier };
-  return ratingArea === undefined ? undefined : { ratingArea, validFrom };
+/** Returns the member that identifies the price of a network tier. */
+function readIdentity({ tier }: JsonObject): JsonObject | undefined {
+  return typeof tier === 'string' ? { tier } : undefined;
 }
 
 /** Returns a copy of a part that the plan does not have; later parts may name the objects in it. */

@@ -1,0 +1,23 @@
+import type { JsonObject } from '../../json/value.ts';
+import type { Plan } from '../../plan/types.ts';
+import { checkPlan } from '../../routes/generated/validators.js';
+import { mergeById } from './merge-by-id.ts';
+import { patchRates } from './patch-rates.ts';
+
+/**
+ * Merges a partial plan into the plan, which is changed. The caller checks the result.
+ *
+ * @throws {UnclearRates} like `patchRates`
+ * @throws {JsonLimitError} like `mergeById`
+ */
+export function mergePartialPlan(plan: JsonObject, { premiums, ...parts }: JsonObject): JsonObject {
+  const merged = mergeById(plan, parts);
+  if (premiums === undefined) return merged;
+  // Only valid rates can be matched. Others stand in for the stored ones, so that the caller's check names their faults.
+  const stated = { ...merged, premiums };
+  const invalid = [stated, merged].find((each) => checkPlan(each).length > 0);
+  if (invalid !== undefined) return invalid;
+  // `checkPlan` has accepted both, and rates are JSON.
+  const [stored, patch] = [merged, stated] as unknown as [Plan, Required<Plan>];
+  return { ...merged, premiums: patchRates(stored, patch.premiums) as JsonObject[] };
+}
