@@ -197,6 +197,7 @@ test.each([
   ['($680 a month to none)', withoutRates((row) => isLast(row) && row.Age === '62')],
   ['($370 a month to none)', withoutRates(isLast)],
   ['benefits.copay in 11 plan variants, by up to 50% (40 to 60)', scale('benefits', 'CopayInnTier1', 1.5)],
+  ['benefits.coinsurance in 1 plan variant', scale('benefits', 'CoinsInnTier1', 10, isLast)],
   [`cannot be read, such as ${ids[7]}-01`, scale('plans', 'TEHBDedInnTier1Individual', 10, isLast)],
   [
     'remove premiums of 11 plan variants in Harris County',

@@ -24,8 +24,8 @@ const limits = [
   ['outOfPocketLimit', 'familyOutOfPocketLimit'],
 ] as const;
 
-const isUnpriced = ({ covered, copay, coinsurance }: BenefitTerms): boolean =>
-  covered !== false && copay === undefined && coinsurance === undefined;
+/** A coinsurance above 100% is stored only as its text. */
+const isOutOfRange = ({ text = '' }: BenefitTerms): boolean => /^\d{3,}(?:\.\d+)?%/.test(text);
 
 /** Returns the moves that nothing confirms, however small. */
 export function listTermMoves(before: PlanCard, after: PlanCard, evidence: Evidence): TermMove[] {
@@ -54,9 +54,10 @@ export function listTermMoves(before: PlanCard, after: PlanCard, evidence: Evide
     if (former?.unit === limit?.unit && former?.period === limit?.period)
       compare('benefits.limit.quantity', former?.quantity, limit?.quantity);
     const now = new Map(Object.entries(terms));
-    // A copay may give way to a coinsurance.
+    // A copay may give way to a coinsurance, and quotes say so where a price is unknown.
     for (const [name, from] of Object.entries(before.benefits[service] ?? {}))
-      if (now.get(name) !== undefined || isUnpriced(terms)) compare(`benefits.${name}`, from, now.get(name));
+      if (now.get(name) !== undefined || isOutOfRange(terms))
+        compare(`benefits.${name}`, from, now.get(name));
   }
   return moves;
 }
