@@ -127,7 +127,7 @@ module.exports = {
       from: { path: `^src/(${readers})/`, pathNot: '\\.(test|fixture)\\.ts$' },
       to: {
         path: '^(src/|node:)|^[a-z_/]+$',
-        pathNot: `^src/((${readers}|plan|json)/|places/counties\\.ts$|lib/(count|days|explained-error|error-reason|group-by|groups)\\.ts$|routes/generated/types\\.ts$)`,
+        pathNot: `^src/((${readers}|plan|json)/|places/counties\\.ts$|lib/(count|days|explained-error|error-reason|group-by|narrow|groups)\\.ts$|routes/generated/types\\.ts$)`,
       },
     },
     {
@@ -183,7 +183,7 @@ module.exports = {
     never(
       'plan-is-pure',
       '^src/plan/',
-      '^(?!src/(plan/|json/|lib/(count|days|group-by|find-lowest)\\.ts$|routes/generated/types\\.ts$))',
+      '^(?!src/(plan/|json/|lib/(count|days|group-by|narrow|find-lowest)\\.ts$|routes/generated/types\\.ts$))',
     ),
     {
       name: 'model-stands-alone',

@@ -764,6 +764,21 @@ paths:
         - `application/json-patch+json`: JSON Patch (RFC 6902), which can remove a service from its list. A failed
           `test` returns 409, and a path that does not exist returns 422. Using `test` requires the `plans:read` scope.
 
+        In a partial plan, each entry of `premiums` is matched like a row of a rate table. One that equals a stored entry
+        changes nothing.
+
+        1. It means stored entries of its `ratingArea`. If it names `counties` or `zipCodes` that some of them have, it
+           means only those.
+        2. Among them, it means the one with its `validFrom` and `validTo`. Without a `validFrom`, that is the entry that
+           has none, or else the only one.
+        3. Its prices replace those of the same ages and tiers, and an age with a new price is no longer unknown. Its
+           places are added. A full set of other prices for only new places becomes a separate entry.
+        4. Other dates make a new period, which takes its days, and any values that it lacks, from the period that it
+           overlaps. An earlier `validTo` without new prices only ends the stored entry.
+
+        The response is 422 `patch-not-applicable`, and names the stored entries, if several match, if a new price would
+        reach places that the entry leaves out, or if it would not be quoted, as in an entry without any county.
+
         A benefit whose amounts change while its `text` stays loses that text, which would contradict them.
 
         If the result is not a valid plan, nothing changes. `objectId` and `_org` cannot be changed.
@@ -3058,7 +3073,7 @@ components:
         landscape:
           type: string
           enum: [agrees, differs, unchecked]
-          description: How the county's plans, premiums, deductibles and out-of-pocket maximums compare with CMS's landscape file. Quotes of dental, small-group or off-exchange plans are always `unchecked`.
+          description: How the county's plans, premiums, EHB shares, deductibles and out-of-pocket maximums compare with CMS's landscape file. Quotes of dental, small-group or off-exchange plans are always `unchecked`.
         isEdited: { type: boolean, description: 'Present and true if the plans agreed with the landscape file, but have been edited since. `landscape` is then `unchecked`.' }
     DrugLists:
       type: object
@@ -5735,7 +5750,7 @@ x-problems:
   patch-not-applicable:
     status: 422
     title: Patch cannot be applied
-    detail: Read the plan again and use only paths that exist in it.
+    detail: Read the plan again and use only paths that exist in it. For rates, name one of the stored entries in `errors`.
   idempotency-key-reused:
     status: 422
     title: Idempotency key already used

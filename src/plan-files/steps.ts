@@ -46,6 +46,8 @@ export interface StepOptions extends Pick<ReadOptions, 'org' | 'states' | 'needs
   readonly markets?: readonly Omit<MarketName, 'org'>[];
   /** Called with the number of plans, if the files list them first. */
   readonly onTotal?: (plans: number) => void;
+  /** Called before CMS files are read. */
+  readonly onOrigin?: (origin: Origin) => void;
 }
 
 /** Reads the files from the beginning. Changes nothing. */
@@ -83,6 +85,7 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
   for await (const item of decideAll(items, options, corrections)) {
     if (item.kind === 'origin') {
       sources.origin = item;
+      options.onOrigin?.(item);
       continue;
     }
     if (isFact(item)) {

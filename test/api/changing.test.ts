@@ -168,6 +168,25 @@ describe('a patch', () => {
     },
   );
 
+  test('of rates changes the entry that it means, or names the stored ones', async () => {
+    const before = await stored();
+    const [one, other] = ['48201', '48157'].map((county) => ({
+      ratingArea: 10,
+      counties: [county],
+      prices: { 0: 300 },
+    }));
+    const send = async (...premiums) => await (await patch(before, merge, { premiums }, '*')).json();
+    await send(one, other);
+    expect(await send({ ratingArea: 10, prices: { 0: 450 } })).toMatchObject({
+      status: 422,
+      errors: [
+        { pointer: '/premiums/0', detail: expect.stringContaining('in 48201; rating area 10 in 48157') },
+      ],
+    });
+    const changed = { ...one, prices: { 0: 450 } };
+    expect((await send(changed)).premiums).toEqual([changed, other]);
+  });
+
   test('with an invalid result is rejected and changes nothing', async () => {
     const before = await stored();
     const invalid: readonly (readonly [string, unknown, string])[] = [

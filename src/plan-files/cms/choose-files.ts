@@ -84,7 +84,8 @@ export function chooseCmsFiles(files: readonly CmsFile[], hasStore = false): Cms
   };
 }
 
-function requireColumns({ table, kind, header, columns }: CmsFile): void {
+/** @throws {ExplainedError} if a column is missing or repeated */
+export function requireColumns({ table, kind, header, columns }: CmsFile): void {
   const missing = columns.findMissing(kind.needs);
   if (missing !== undefined)
     throw new ExplainedError(`${nameTable(table)} is missing the column ${missing}.`);

@@ -18,7 +18,7 @@ const readPlanId = (text: string): string | undefined =>
  *
  * @throws {ExplainedError} if the file lacks them
  */
-function findPlanYear({ table, columns }: CmsFile): number {
+export function findPlanYear({ table, columns }: CmsFile): number {
   const years = [...columns.keys()].flatMap((name) => /^planid(\d{4})$/.exec(name)?.[1] ?? []).map(Number);
   const planYear = years.find((year) => years.includes(year - 1));
   if (planYear !== undefined) return planYear;

@@ -1,4 +1,5 @@
-import { mergeRates, nameRates } from '../../plan/document/merge-rates.ts';
+import { mergeRates } from '../../plan/document/merge-rates.ts';
+import { nameRates } from '../../plan/document/rate-periods.ts';
 import { areSameRates, toStatedRates } from '../../plan/document/stated-rates.ts';
 import type { Premium } from '../../plan/types.ts';
 import type { Place } from '../../sheets/row.ts';

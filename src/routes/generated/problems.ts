@@ -151,7 +151,7 @@ export const problems = {
     type: 'urn:planbase:problem:patch-not-applicable',
     status: 422,
     title: 'Patch cannot be applied',
-    detail: 'Read the plan again and use only paths that exist in it.',
+    detail: 'Read the plan again and use only paths that exist in it. For rates, name one of the stored entries in `errors`.',
   },
   'idempotency-key-reused': {
     type: 'urn:planbase:problem:idempotency-key-reused',

@@ -165,6 +165,21 @@ export interface paths {
          *     - `application/json-patch+json`: JSON Patch (RFC 6902), which can remove a service from its list. A failed
          *       `test` returns 409, and a path that does not exist returns 422. Using `test` requires the `plans:read` scope.
          *
+         *     In a partial plan, each entry of `premiums` is matched like a row of a rate table. One that equals a stored entry
+         *     changes nothing.
+         *
+         *     1. It means stored entries of its `ratingArea`. If it names `counties` or `zipCodes` that some of them have, it
+         *        means only those.
+         *     2. Among them, it means the one with its `validFrom` and `validTo`. Without a `validFrom`, that is the entry that
+         *        has none, or else the only one.
+         *     3. Its prices replace those of the same ages and tiers, and an age with a new price is no longer unknown. Its
+         *        places are added. A full set of other prices for only new places becomes a separate entry.
+         *     4. Other dates make a new period, which takes its days, and any values that it lacks, from the period that it
+         *        overlaps. An earlier `validTo` without new prices only ends the stored entry.
+         *
+         *     The response is 422 `patch-not-applicable`, and names the stored entries, if several match, if a new price would
+         *     reach places that the entry leaves out, or if it would not be quoted, as in an entry without any county.
+         *
          *     A benefit whose amounts change while its `text` stays loses that text, which would contradict them.
          *
          *     If the result is not a valid plan, nothing changes. `objectId` and `_org` cannot be changed.
@@ -1467,7 +1482,7 @@ export interface components {
             /** @description The latest `ImportDate` in the files of that state and year. Absent if they have none. */
             date?: components["schemas"]["Day"];
             /**
-             * @description How the county's plans, premiums, deductibles and out-of-pocket maximums compare with CMS's landscape file. Quotes of dental, small-group or off-exchange plans are always `unchecked`.
+             * @description How the county's plans, premiums, EHB shares, deductibles and out-of-pocket maximums compare with CMS's landscape file. Quotes of dental, small-group or off-exchange plans are always `unchecked`.
              * @enum {string}
              */
             landscape: "agrees" | "differs" | "unchecked";
