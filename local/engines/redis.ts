@@ -69,7 +69,7 @@ function replicatedParts(instance: Instance): Part[] {
         'repl-diskless-sync-delay': 0,
       };
       const lines = [
-        ...Object.entries(settings).map(([key, value]) => `${key} ${value === '' ? '""' : value}`),
+        ...Object.entries(settings).map(([key, value]) => `${key} ${quote(String(value))}`),
         // Own users for Sentinels and replicas, so that a test can cut off each from a server.
         ...['sentinel', 'replica'].map((user) => `user ${user} on >${user} ~* &* +@all`),
         'masteruser replica',
@@ -82,7 +82,7 @@ function replicatedParts(instance: Instance): Part[] {
       const lines = [
         `port ${ports[port]}`,
         'bind 127.0.0.1',
-        `dir ${join(engineFolder, name)}`,
+        `dir ${quote(join(engineFolder, name))}`,
         `sentinel monitor planbase 127.0.0.1 ${ports.redis} 2`,
         'sentinel auth-user planbase sentinel',
         'sentinel auth-pass planbase sentinel',
@@ -97,6 +97,9 @@ function replicatedParts(instance: Instance): Part[] {
     }),
   ];
 }
+
+/** For a value in a configuration file, such as a path with a space. */
+const quote = (value: string) => `"${value.replace(/["\\]/g, '\\$&')}"`;
 
 /** Returns the command line. */
 export function redisCommand(instance: Instance, folder: string): string[] {
