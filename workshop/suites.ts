@@ -1,5 +1,5 @@
 import { kubernetes } from './tools/conda.ts';
-import { containers } from './tools/containers.ts';
+import { containers, debian12, debian13 } from './tools/debian.ts';
 import { engines } from './tools/engines.ts';
 import { jsonSchemaSuite } from './tools/json-schema-suite.ts';
 import { oasdiff } from './tools/oasdiff.ts';
@@ -34,7 +34,7 @@ export interface Suite {
   readonly long?: boolean;
   /** Whether `--newer-engines` repeats it on each set of those. */
   readonly isRepeated?: boolean;
-  /** Further programs that it needs. A missing one is installed from the Debian package with its name. */
+  /** Further programs that it needs. Missing ones are installed before any suite runs. */
   readonly programs?: readonly string[];
   /** Further tools that are not npm packages; installed before it runs, outside of its budget. */
   readonly tools?: readonly Tool[];
@@ -64,7 +64,10 @@ export const suites: readonly Suite[] = [
   command('arrows', 30, ['npm', 'run', '--silent', 'arrows']),
   command('generated', 30, ['bun', 'workshop/check-generated.ts']),
   tests('contract', 60, ['test/contract'], { tools: [oasdiff] }),
-  tests('unit', 150, ['src', 'generator', 'local', 'cli', 'workshop', 'load'], { tools: [jsonSchemaSuite] }),
+  tests('unit', 150, ['src', 'generator', 'local', 'cli', 'workshop', 'load'], {
+    tools: [jsonSchemaSuite],
+    programs: ['openssl'],
+  }),
   tests('patterns', 90, ['test/patterns']),
   tests('published', 480, ['test/published'], { lane: 'late', programs: ['chromium'] }),
   tests('model', 240, ['model'], { long: true }),
@@ -79,13 +82,13 @@ export const suites: readonly Suite[] = [
   onEngines('rebuild', 90, { lane: 'stacks' }),
   onEngines('audit', 60, { lane: 'instance' }),
   onEngines('messages', 90, { lane: 'instance', isRepeated: true }),
-  onEngines('identity', 180, { lane: 'stacks' }),
+  onEngines('identity', 180, { lane: 'stacks', programs: ['unzip'] }),
   onEngines('operations', 120, { lane: 'stacks', long: true }),
   onEngines('durability', 180, { lane: 'instance' }),
   onEngines('upgrade', 150, { lane: 'stacks' }),
   onEngines('projections', 60, { lane: 'instance' }),
   onEngines('api', 90, { lane: 'instance', programs: ['nginx'] }),
-  onEngines('observability', 60, { lane: 'instance' }),
+  onEngines('observability', 60, { lane: 'instance', programs: ['curl'] }),
   // Its API processes use their own Redis servers and the instance's issuer.
   onEngines('cache', 60, { lane: 'background' }),
   // As `cache`.
@@ -131,8 +134,10 @@ export const suites: readonly Suite[] = [
     long: true,
   }),
   tests('package', 240, ['test/package'], { tools: [engines], lane: 'alone', long: true }),
+  // It installs the engines anew, in a root file system of each release.
+  tests('first-run', 400, ['test/first-run'], { tools: [debian12, debian13], lane: 'alone', long: true }),
   // It runs its own Docker Engine, whose images have the same Elasticsearch as the instances.
-  tests('containers', 400, ['test/containers'], {
+  tests('containers', 600, ['test/containers'], {
     tools: [engines, containers, python],
     lane: 'alone',
     long: true,

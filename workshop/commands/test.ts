@@ -1,13 +1,16 @@
 import { rmSync } from 'node:fs';
-import { testElasticsearchVariable } from '../../local/endpoints.ts';
-import { nodeCountVariable, openInstance } from '../../local/instance.ts';
+import { type Service, testElasticsearchVariable } from '../../local/endpoints.ts';
+import { nodeCountVariable, openInstance, openToEngines } from '../../local/instance.ts';
+import { canInstall, installPrograms, isInstalled } from '../../local/programs.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { onInterrupt } from '../../src/terminal/interrupt.ts';
+import { hasServers } from '../../src/terminal/program.ts';
 import { screenshotFolder } from '../reports.ts';
 import { browserSuites, type Chosen, chooseSuites, hasLong } from '../suites/choose.ts';
+import { divideByNeeds, listPrograms } from '../suites/needs.ts';
 import { listChosen, summarise } from '../suites/summary.ts';
-import { suites } from '../suites.ts';
+import { type Suite, suites } from '../suites.ts';
 import { hasMicromamba } from '../tools/conda.ts';
 import { type EngineSet, engineSets } from '../tools/newer-engines.ts';
 
@@ -82,7 +85,13 @@ export const test = defineCommand(
     const engines = values.engines === undefined ? undefined : toEngineSet(values.engines);
     const startByMs = minutes === undefined ? Number.POSITIVE_INFINITY : toMs(minutes);
     const scope = isAll ? 'all' : values.ci || values.browser ? 'ci' : 'default';
-    const chosen = chooseSuites(operands, scope, openInstance('test', env).root);
+    const testInstance = openInstance('test', env);
+    const external = new Set<Service>(elasticsearch === undefined ? [] : ['elasticsearch']);
+    const listNeeded = (suite: Suite) => listPrograms(suite, testInstance, external);
+    const wanted = chooseSuites(operands, scope, testInstance.root);
+    const { possible: chosen, leftOut } = values.list
+      ? { possible: wanted, leftOut: [] }
+      : fitToMachine(wanted, listNeeded, scope === 'default' && operands.length === 0);
     const usual = chosen.filter(({ isExtra }) => !isExtra);
     const extra = chosen.filter(({ isExtra }) => isExtra);
     const otherSets = isAll || values['newer-engines'] ? engineSets.filter((set) => set !== engines) : [];
@@ -94,8 +103,11 @@ export const test = defineCommand(
     }
     const signal = onInterrupt();
     const caseSeed = seed === undefined ? String(Math.floor(Math.random() * 1e9)) : toSeed(seed);
+    const programs = chosen.flatMap(({ suite }) => listNeeded(suite));
+    openToEngines();
+    await installPrograms(programs, console.log, signal);
     const hasBrowser = chosen.some(({ suite }) => suite.programs?.includes('chromium'));
-    if (hasBrowser) rmSync(screenshotFolder(openInstance('test', env)), { recursive: true, force: true });
+    if (hasBrowser) rmSync(screenshotFolder(testInstance), { recursive: true, force: true });
     const variables = {
       ...(hasBrowser && (await (await import('../page/for-tests.ts')).providePage())),
       PLANBASE_TEST_SEED: caseSeed,
@@ -123,10 +135,29 @@ export const test = defineCommand(
     }
     // The long tests get an instance without the plans of the others, because audits and rebuilds read all plans.
     results.push(...(await run(extra, engines, startByMs)));
+    results.push(...leftOut.map(([each, reason]) => [each, skipped(`left out: ${reason}`)] as const));
     console.log(summarise(results, signal.aborted));
     return signal.aborted || results.some(([, { failed }]) => failed > 0) ? 1 : 0;
   },
 );
+
+/** Says which tests this machine cannot run. Unless they may be left out, that is an error. */
+function fitToMachine(
+  wanted: readonly Chosen[],
+  listNeeded: (suite: Suite) => string[],
+  mayLeaveOut: boolean,
+) {
+  const divided = divideByNeeds(wanted, {
+    isLinux: hasServers,
+    listLacking: (suite) => (canInstall() ? [] : listNeeded(suite).filter((name) => !isInstalled(name))),
+  });
+  if (divided.leftOut.length === 0) return divided;
+  const reasons = divided.leftOut.map(([{ suite }, reason]) => `  ${suite.name} ${reason}`).join('\n');
+  const text = `Planbase cannot install what these suites need on this machine:\n${reasons}`;
+  if (!mayLeaveOut) throw new ExplainedError(text);
+  console.log(`${text}\nThey are left out.`);
+  return divided;
+}
 
 function toEngineSet(name: string): EngineSet {
   const set = engineSets.find((each) => each === name);

@@ -1,6 +1,7 @@
 import { toDescription } from '../../src/commands/help.ts';
 import { loadAll } from '../../src/commands/program.ts';
 import { settings } from '../../src/config/settings.ts';
+import { root } from '../../src/terminal/program.ts';
 import { devCommands } from '../commands/all.ts';
 
 /*
@@ -21,10 +22,9 @@ export async function listNames(): Promise<Names> {
     .map(toDescription)
     .flatMap(({ name, options }) => [name, ...options.map((option) => `${name} --${option}`)]);
   const metrics = new Set<string>();
-  const root = new URL('../../', import.meta.url).pathname;
   for (const file of new Bun.Glob('src/**/*.ts').scanSync({ cwd: root })) {
     if (file.endsWith('.test.ts')) continue;
-    const text = await Bun.file(`${root}${file}`).text();
+    const text = await Bun.file(`${root}/${file}`).text();
     for (const [, name = ''] of text.matchAll(/'((?:planbase|process)_[a-z_]+)'/g)) metrics.add(name);
   }
   return {

@@ -1,6 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { installPrograms } from '../../local/install.ts';
 import type { Environment, Instance } from '../../local/instance.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { seconds } from '../../src/terminal/print.ts';
@@ -145,7 +144,6 @@ async function runWithTools(
   const { suite } = chosen;
   const found: Record<string, string> = {};
   try {
-    await installPrograms(suite.programs ?? [], console.log);
     for (const tool of suite.tools ?? []) {
       Object.assign(found, await tool.provide({ instance, signal, print: (text) => console.log(text) }));
     }

@@ -41,7 +41,8 @@ export async function runSuite(chosen: Chosen, surroundings: SuiteSurroundings):
   const [program = '', ...args] = makeCommand(chosen, report, surroundings.name);
   const output = surroundings.output === undefined ? 'inherit' : openSync(surroundings.output, 'w');
   // End the suite with this process, because the next run may use the same instance.
-  const command = ['setpriv', '--pdeathsig', 'KILL', '--', program === 'bun' ? process.execPath : program];
+  const endsWithParent = Bun.which('setpriv') === null ? [] : ['setpriv', '--pdeathsig', 'KILL', '--'];
+  const command = [...endsWithParent, program === 'bun' ? process.execPath : program];
   const child = Bun.spawn([...command, ...args], {
     cwd: root,
     env: { ...env },
@@ -58,6 +59,8 @@ export async function runSuite(chosen: Chosen, surroundings: SuiteSurroundings):
     untilAborted(signal).then(() => 'interrupted'),
   ]);
   if (leader !== undefined) await stopSession(leader, stopped === undefined ? 0 : killGraceMs);
+  // Without /proc, its process group is the closest to its session.
+  else if (stopped !== undefined) process.kill(-child.pid, 'SIGKILL');
   await child.exited;
 
   const tookMs = performance.now() - begin;

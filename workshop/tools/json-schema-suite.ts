@@ -17,6 +17,7 @@ export const jsonSchemaSuite = cachedTool({
   lockFiles: [build, source],
   variable: 'JSON_SCHEMA_SUITE',
   path: 'suite',
+  programs: ['python3-venv'],
   async fill(folder, surroundings) {
     const { signal } = surroundings;
     const environment = join(folder, 'environment');

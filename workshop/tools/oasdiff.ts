@@ -1,6 +1,5 @@
 import { chmodSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { installPackages } from '../../local/install.ts';
 import type { Environment } from '../../local/instance.ts';
 import { runCommand } from '../../local/run-command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
@@ -21,8 +20,9 @@ export const oasdiff = cachedTool({
   lockFiles: [join(moduleFolder, 'go.mod'), join(moduleFolder, 'go.sum')],
   variable: 'OASDIFF',
   path: 'oasdiff',
-  async fill(folder, { print, signal }) {
-    if (Bun.which('go') === null) await installPackages(['golang-go'], print);
+  needsLinux: true,
+  programs: ['go'],
+  async fill(folder, { signal }) {
     const workFolder = join(folder, 'workFolder');
     const env = {
       GOPATH: join(workFolder, 'path'),

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { downloadJars } from '../../local/engines/download-jars.ts';
-import { installPackages } from '../../local/install.ts';
 import { runCommand } from '../../local/run-command.ts';
 import { cachedTool } from './tool.ts';
 
@@ -16,13 +15,8 @@ export const openapiGenerator = cachedTool({
   lockFiles: [pom, join(versions, 'go.mod'), join(versions, 'go.sum')],
   variable: 'OPENAPI_GENERATOR',
   path: '.',
-  async fill(folder, { instance, print, signal }) {
-    const packages = { mvn: 'maven', java: 'openjdk-17-jre-headless', go: 'golang-go' };
-    const missing = Object.entries(packages).filter(([program]) => Bun.which(program) === null);
-    await installPackages(
-      missing.map(([, name]) => name),
-      print,
-    );
+  programs: ['java', 'mvn', 'go'],
+  async fill(folder, { instance, signal }) {
     const repository = join(instance.cacheFolder, 'maven');
     const failure = 'OpenAPI Generator could not be downloaded from Maven Central.';
     await downloadJars({ pom, folder: join(folder, 'jars'), repository, failure }, signal);

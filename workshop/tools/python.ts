@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { installPackages } from '../../local/install.ts';
 import { runCommand } from '../../local/run-command.ts';
 import { cachedTool, type ToolSurroundings } from './tool.ts';
 
@@ -13,6 +12,7 @@ export const python = cachedTool({
   lockFiles: [requirements],
   variable: 'PYTHON_TOOLS',
   path: 'bin',
+  programs: ['python3-venv'],
   async fill(folder, surroundings) {
     await makeEnvironment(folder, requirements, surroundings);
   },
@@ -25,11 +25,8 @@ export const python = cachedTool({
 export async function makeEnvironment(
   folder: string,
   lockFile: string,
-  { print, signal }: ToolSurroundings,
+  { signal }: ToolSurroundings,
 ): Promise<readonly string[]> {
-  // Debian's python3 lacks ensurepip, which venv needs.
-  const check = Bun.spawnSync(['python3', '-c', 'import ensurepip, venv'], { stderr: 'ignore' });
-  if (!check.success) await installPackages(['python3', 'python3-venv'], print);
   await runCommand(['python3', '-m', 'venv', folder], { signal });
   const pip = [join(folder, 'bin', 'python'), '-m', 'pip', '--disable-pip-version-check', '--quiet'];
   const options = ['--no-deps', '--only-binary', ':all:', '--require-hashes', '-r', lockFile];
