@@ -1,7 +1,9 @@
 /**
  * Installs a set of the lockfile's packages in a checkout. `npm ci` empties `node_modules`, which a running instance
- * needs. So it runs in a draft folder, and only the packages that are missing move from there, each in one step. The
- * set's stamp, a copy of the lockfile, comes last: after a run that ends early, the next one starts over.
+ * needs. So it runs in a draft folder, and the packages move from there one by one.
+ *
+ * A stamp shows that the packages are ours. It is empty while they move, and then a copy of the lockfile. Packages without
+ * a stamp come from the user's own `bun install` or `npm ci`, and stay as they are.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -13,26 +15,25 @@ import { takeTurn } from './turn.mjs';
 
 /** @typedef {import('./package-sets.mjs').PackageSet} PackageSet */
 
-const stamps = {
-  clients: '.planbase-lock-clients',
-  service: '.planbase-lock-service',
-  tools: '.planbase-lock',
-};
+const stamp = '.planbase-lock';
+/** Version 1.0 had a stamp for each set. */
+const stamps = [stamp, `${stamp}-clients`, `${stamp}-service`];
 const titles = { clients: 'packages', service: "the service's packages", tools: 'the development tools' };
-/** npm's own record. It stays in the draft, so it shows that somebody ran npm here. */
-const npmRecord = '.package-lock.json';
+/** A package that each set adds. */
+const signs = { clients: 'jose', service: 'elysia', tools: '@biomejs' };
 const draftPrefix = '.planbase-draft-';
-const turns = '.planbase-turns';
 
 /** @type {(root: string, name: string) => boolean} */
 const has = (root, name) => fs.existsSync(join(root, 'node_modules', name));
 
-/** @param {string} root */
-export const isInstalledByHand = (root) =>
-  has(root, npmRecord) && !sets.some((set) => has(root, stamps[set]));
+/** @param {string} folder */
+const readManifest = (folder) => JSON.parse(fs.readFileSync(join(folder, 'package.json'), 'utf8'));
 
 /** @param {string} root */
-export const isForProduction = (root) => isInstalledByHand(root) && !has(root, '@biomejs');
+const isInstalledByHand = (root) => has(root, signs.clients) && !stamps.some((name) => has(root, name));
+
+/** @param {string} root */
+export const isForProduction = (root) => isInstalledByHand(root) && !has(root, signs.tools);
 
 /**
  * Does nothing if the set is there. Throws if npm fails, and then leaves the packages as they were.
@@ -41,35 +42,49 @@ export const isForProduction = (root) => isInstalledByHand(root) && !has(root, '
  * @param {PackageSet} needed
  */
 export async function install(root, needed) {
+  if (isInstalledByHand(root)) return warnIfOutdated(root);
   const modules = join(root, 'node_modules');
   const lockfile = fs.readFileSync(join(root, 'package-lock.json'));
-  /** @param {PackageSet} set */
-  const isCurrent = (set) =>
-    has(root, stamps[set]) &&
-    has(root, 'bun') &&
-    lockfile.equals(fs.readFileSync(join(modules, stamps[set])));
-  const isThere = () => sets.slice(sets.indexOf(needed)).some(isCurrent);
+  const isCurrent = () =>
+    has(root, stamp) && has(root, 'bun') && lockfile.equals(fs.readFileSync(join(modules, stamp)));
+  const isThere = () => has(root, signs[needed]) && isCurrent();
   if (isThere()) return;
-  await takeTurn(join(modules, turns), async () => {
+  await takeTurn(join(modules, '.planbase-turns'), async () => {
     if (isThere()) return;
-    const isAddition = sets.some(isCurrent);
-    // A new lockfile must not take away packages that a running instance or an editor uses.
-    const former = isInstalledByHand(root) ? ['tools'] : sets.filter((set) => has(root, stamps[set]));
-    const set = isAddition
-      ? needed
-      : (sets.filter((each) => each === needed || former.includes(each)).at(-1) ?? needed);
+    const replaces = !isCurrent();
+    // A new lockfile also applies to the packages that a running instance or an editor uses.
+    const set = sets.filter((each) => each === needed || has(root, signs[each])).at(-1) ?? needed;
     console.error(`Installing ${titles[set]} …`);
     const draft = fs.mkdtempSync(join(modules, draftPrefix));
+    /** @param {Buffer | string} content */
+    const writeStamp = (content) => {
+      fs.writeFileSync(join(draft, stamp), content);
+      fs.renameSync(join(draft, stamp), join(modules, stamp));
+    };
     try {
-      await fillDraft(root, draft, set, lockfile, !isAddition);
-      if (!isAddition) removePackages(modules);
-      moveMissing(join(draft, 'node_modules'), modules);
-      fs.writeFileSync(join(draft, 'stamp'), lockfile);
-      fs.renameSync(join(draft, 'stamp'), join(modules, stamps[set]));
+      await fillDraft(root, draft, set, lockfile, replaces);
+      writeStamp('');
+      move(join(draft, 'node_modules'), modules, replaces);
+      writeStamp(lockfile);
     } finally {
       await removeDrafts(modules);
     }
   });
+}
+
+/** @param {string} root */
+function warnIfOutdated(root) {
+  const { dependencies, optionalDependencies, devDependencies } = readManifest(root);
+  const wanted = { ...dependencies, ...optionalDependencies, ...(has(root, signs.tools) && devDependencies) };
+  const outdated = Object.keys(wanted).filter(
+    (name) =>
+      !has(root, `${name}/package.json`) ||
+      !wanted[name].endsWith(readManifest(join(root, 'node_modules', name)).version),
+  );
+  if (outdated.length > 0)
+    console.error(
+      `Not installed as package.json says: ${outdated.join(', ')}. Run bun install or npm ci again.`,
+    );
 }
 
 /**
@@ -80,7 +95,7 @@ export async function install(root, needed) {
  * @param {boolean} needsBun
  */
 async function fillDraft(root, draft, set, lockfile, needsBun) {
-  const manifest = narrow(JSON.parse(fs.readFileSync(join(root, 'package.json'), 'utf8')), set);
+  const manifest = narrow(readManifest(root), set);
   if (!needsBun) delete manifest.optionalDependencies['bun'];
   fs.writeFileSync(join(draft, 'package.json'), JSON.stringify(manifest));
   // npm takes the versions and checksums from it, and leaves out what the manifest doesn't lead to.
@@ -93,8 +108,10 @@ async function fillDraft(root, draft, set, lockfile, needsBun) {
     if (!has(draft, 'bun')) throw new Error('npm did not install Bun. Check the network connection.');
     await provideBun(draft);
   }
-  // Bun has moved out of @oven. npm 9 leaves another 100 MB there, for the other C library.
-  for (const name of ['@oven', npmRecord]) fs.rmSync(join(modules, name), { recursive: true, force: true });
+  // Bun has moved out of @oven. npm 9 leaves another 100 MB there, for the other C library. npm's own record
+  // describes only the draft.
+  for (const name of ['@oven', '.package-lock.json'])
+    fs.rmSync(join(modules, name), { recursive: true, force: true });
 }
 
 /** @param {string} cwd */
@@ -109,26 +126,28 @@ async function runNpm(cwd) {
       ? spawn(`npm ${args}`, { ...options, shell: true })
       : spawn('npm', args.split(' '), options);
   const [code] = await once(npm, 'exit').catch((cause) => {
-    throw new Error('Planbase needs npm: apt-get install npm, or https://nodejs.org', { cause });
+    throw new Error('Run bun install first, or install npm: apt-get install npm, or https://nodejs.org', {
+      cause,
+    });
   });
   if (code !== 0)
     throw new Error('npm could not install the packages. Fix the problem above, and try again.');
 }
 
-/** @param {string} modules */
-function removePackages(modules) {
-  const others = fs.readdirSync(modules).filter((name) => name !== turns && !name.startsWith(draftPrefix));
-  // In this order, what an interruption leaves looks neither complete nor like an installation for production.
-  for (const name of [npmRecord, ...Object.values(stamps), ...others])
-    fs.rmSync(join(modules, name), { recursive: true, force: true });
-}
-
-/** @type {(from: string, to: string) => void} */
-function moveMissing(from, to) {
+/**
+ * Packages that only the target has stay there: somebody else may have added them.
+ *
+ * @type {(from: string, to: string, replaces: boolean) => void}
+ */
+function move(from, to, replaces) {
   const present = new Set(fs.readdirSync(to));
   for (const name of fs.readdirSync(from)) {
-    if (!present.has(name)) fs.renameSync(join(from, name), join(to, name));
-    else if (name === '.bin' || name.startsWith('@')) moveMissing(join(from, name), join(to, name));
+    const [source, target] = [join(from, name), join(to, name)];
+    if (present.has(name) && (name === '.bin' || name.startsWith('@'))) move(source, target, replaces);
+    else if (replaces || !present.has(name)) {
+      fs.rmSync(target, { recursive: true, force: true });
+      fs.renameSync(source, target);
+    }
   }
 }
 

@@ -15,14 +15,16 @@ fs.appendFileSync(process.env.LOG, 'npm\\n');
 if (process.env.NPM === 'fails') process.exit(1);
 if (process.env.NPM === 'kills') process.exit(process.kill(process.ppid, 'SIGKILL') && 1);
 const { dependencies, optionalDependencies, devDependencies } = JSON.parse(fs.readFileSync('package.json'));
-for (const name of ['.bin', ...Object.keys({ ...dependencies, ...optionalDependencies, ...devDependencies })]) {
+const versions = { ...dependencies, ...optionalDependencies, ...devDependencies };
+for (const name of ['.bin', ...Object.keys(versions)]) {
   fs.mkdirSync('node_modules/' + name + '/bin', { recursive: true });
   fs.copyFileSync('package-lock.json', 'node_modules/' + name + '/from');
+  fs.writeFileSync('node_modules/' + name + '/package.json', JSON.stringify({ version: versions[name] }));
 }
 fs.writeFileSync('node_modules/.package-lock.json', '');
 if (optionalDependencies.bun) {
   const systems = { '@oven/absent': '1', '@oven/other': '1', '@oven/this': '1' };
-  fs.writeFileSync('node_modules/bun/package.json', JSON.stringify({ optionalDependencies: systems }));
+  fs.writeFileSync('node_modules/bun/package.json', JSON.stringify({ version: versions.bun, optionalDependencies: systems }));
   for (const name of ['other', 'this']) fs.mkdirSync('node_modules/@oven/' + name + '/bin', { recursive: true });
   fs.writeFileSync('node_modules/@oven/other/bin/bun', '#!/no/such/loader', { mode: 0o755 });
   if (process.env.NPM !== 'skips') fs.symlinkSync(process.env.BUN, 'node_modules/@oven/this/bin/bun');
@@ -83,9 +85,10 @@ test('commands that start at once install once', async () => {
   expect([ended.map(({ code }) => code), countRuns()]).toEqual([[0, 0, 0], 1]);
 });
 
-test('a new lockfile replaces all packages, but not before npm has succeeded', async () => {
+test('a new lockfile replaces its own packages and no others, but not before npm has succeeded', async () => {
   const { at, run, readOrigins } = makeCheckout();
   await run('./dev up');
+  fs.mkdirSync(at('node_modules/@elastic/added'));
   fs.writeFileSync(at('package-lock.json'), 'second');
   for (const fault of ['fails', 'kills']) {
     expect((await run('./dev quote', fault)).code).not.toBe(0);
@@ -94,6 +97,29 @@ test('a new lockfile replaces all packages, but not before npm has succeeded', a
   expect((await run('./dev quote')).code).toBe(0);
   expect(readOrigins()).toBe('second,second,none');
   expect(fs.readdirSync(at('node_modules')).join()).not.toContain('draft');
+  expect(fs.readdirSync(at('node_modules/@elastic'))).toContain('added');
+});
+
+test('the packages of bun install stay as they are, even if outdated, and need no Node.js', async () => {
+  const { at, run, readOrigins, countRuns } = makeCheckout();
+  await run('npm ci');
+  fs.rmSync(at('node_modules/.package-lock.json'));
+  fs.writeFileSync(at('package-lock.json'), 'second');
+  expect(await run('./dev quote')).toEqual({ code: 0, output: 'workshop\n', errors: '' });
+  fs.rmSync(at('bin/node'));
+  fs.symlinkSync(process.execPath, at('bin/bun'));
+  fs.writeFileSync(at('node_modules/elysia/package.json'), '{"version":"0.1.0"}');
+  const errors = expect.stringContaining('says: elysia. Run bun install');
+  expect(await run('./dev test')).toEqual({ code: 0, output: 'workshop\n', errors });
+  expect([readOrigins(), countRuns()]).toEqual(['first,first,first', 1]);
+});
+
+test('the packages that version 1.0 installed for a quote are added to', async () => {
+  const { at, run, readOrigins } = makeCheckout();
+  await run('./dev quote');
+  fs.renameSync(at('node_modules/.planbase-lock'), at('node_modules/.planbase-lock-clients'));
+  await run('./dev up');
+  expect(readOrigins()).toBe('first,first,none');
 });
 
 test('an installation for production stays as it is, also for ./dev through a link', async () => {

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { provideBun, runBun } from './bun.mjs';
-import { install, isForProduction, isInstalledByHand } from './install.mjs';
+import { install, isForProduction } from './install.mjs';
 import { chooseSet } from './package-sets.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -26,17 +26,15 @@ try {
  * @param {string | undefined} command
  */
 async function prepareDev(command) {
-  // Processes may run with the packages of an installation for production, so they stay as they are.
-  const staysAsItIs = isForProduction(root);
-  if (!staysAsItIs) await install(root, chooseSet(command));
+  await install(root, chooseSet(command));
   await provideBun(root);
-  console.log(staysAsItIs ? 'cli/main.ts' : 'workshop/main.ts');
+  console.log(isForProduction(root) ? 'cli/main.ts' : 'workshop/main.ts');
 }
 
 async function runPlanbase() {
   const isCheckout = existsSync(join(root, 'dev'));
   // `planbase` has no command that needs the tools.
   const set = chooseSet(args[0]) === 'clients' ? 'clients' : 'service';
-  if (isCheckout && !isInstalledByHand(root)) await install(root, set);
+  if (isCheckout) await install(root, set);
   await runBun(await provideBun(root), root, ['cli/main.ts', ...args]);
 }
