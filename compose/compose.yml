@@ -10,9 +10,6 @@ x-hardened: &hardened
 x-role: &role
   <<: *hardened
   image: planbase:${PLANBASE_VERSION}
-  build:
-    context: ..
-    args: { BUN_VERSION: '${BUN_VERSION}' }
   # Every setting in this file reaches every process.
   env_file: .env
   environment: &settings
@@ -54,6 +51,10 @@ x-role: &role
 services:
   api:
     <<: *role
+    # For all roles. Builds of the same image by several services collide.
+    build:
+      context: ..
+      args: { BUN_VERSION: '${BUN_VERSION}' }
     environment:
       <<: *settings
       # As in src/config/collector.ts.
@@ -114,6 +115,9 @@ services:
     volumes:
       - ./proxy/nginx.conf:/etc/nginx/nginx.conf:ro
       - ./proxy/planbase.conf:/etc/nginx/planbase.conf:ro
+    # Once a response has begun, nginx never resumes sending a request that has filled its socket, so an import would hang.
+    # This buffer holds all that `planbase import` sends ahead of the answers. It is the container's, not the host's.
+    sysctls: { net.ipv4.tcp_wmem: 4096 33554432 33554432 }
     ports: ['${API_ADDRESS}:8080']
     mem_limit: 128m
     depends_on:
@@ -162,7 +166,8 @@ services:
     mem_limit: 512m
     stop_grace_period: 30s
     healthcheck:
-      test: [CMD, rabbitmq-diagnostics, --quiet, check_port_connectivity]
+      # As root, it could create the Erlang cookie before the server does, which then could not read it.
+      test: [CMD, gosu, rabbitmq, rabbitmq-diagnostics, --quiet, check_port_connectivity]
       interval: 5s
       timeout: 20s
       retries: 30
@@ -178,6 +183,7 @@ services:
       args: { BUN_VERSION: '${BUN_VERSION}' }
     environment:
       ISSUER_URL: http://issuer:9000
+      ISSUER_BROWSER_URL: http://127.0.0.1:9000
       ISSUER_API_URL: http://${API_ADDRESS}
       ISSUER_CLIENT_SECRET_FILE: /run/secrets/issuer_client_secret
     secrets: [issuer_client_secret]

@@ -12,7 +12,6 @@ x-node: &node
     certificates: { condition: service_completed_successfully }
   mem_limit: ${ES_MEMORY}
   ulimits:
-    memlock: { soft: -1, hard: -1 }
     nofile: { soft: 65536, hard: 65536 }
   stop_grace_period: 30s
   healthcheck:
@@ -29,7 +28,8 @@ x-settings: &settings
   cluster.name: es-docker-cluster
   discovery.seed_hosts: es01,es02,es03
   cluster.initial_master_nodes: es01,es02,es03
-  bootstrap.memory_lock: 'true'
+  # Memory maps need a change to the host's kernel: see es-memory-maps.yml.
+  node.store.allow_mmap: 'false'
   # A late write must not re-create a deleted index without its mapping.
   action.auto_create_index: '-${NAME_PREFIX:-planbase}-*,+*'
   ES_JAVA_OPTS: -Xms${ES_HEAP} -Xmx${ES_HEAP}

@@ -9,7 +9,7 @@ x-node: &node
   networks:
     default: { aliases: [broker] }
   healthcheck:
-    test: [CMD, rabbitmq-diagnostics, --quiet, check_port_connectivity]
+    test: [CMD, gosu, rabbitmq, rabbitmq-diagnostics, --quiet, check_port_connectivity]
     interval: 5s
     timeout: 20s
     retries: 30

@@ -37,5 +37,9 @@ repl-backlog-size 256mb
 ${primary:+replicaof $primary 6379}
 END
 fi
-# The entry point of the image runs it without root.
+# The image's entry point adds its modules to the command line. In a failover, Redis writes them to this file, too, and
+# it refuses to load one twice.
+sed -i '/^loadmodule /d' "$file"
+# The entry point runs Redis without root, but hands over the file only in an otherwise empty volume.
+chown redis:redis /data "$file"
 exec docker-entrypoint.sh redis-server "$file" $options

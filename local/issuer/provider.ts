@@ -9,7 +9,9 @@ interface IssuerSettings {
   /** Base URL of the API, whose documentation page signs users in. */
   readonly apiUrl: string;
   /** Base URL of `./dev page`, which signs users in, too. */
-  readonly pageUrl?: string;
+  readonly pageUrl?: string | undefined;
+  /** Base URL at which browsers reach the issuer, if only containers can resolve its name. */
+  readonly browserUrl?: string | undefined;
   readonly signingKey: JWK;
   readonly clientSecret: string;
   readonly cookieKey: string;
@@ -39,6 +41,7 @@ export function serveIssuer(settings: IssuerSettings, hostname: string): void {
 function configuration({
   apiUrl,
   pageUrl,
+  browserUrl,
   signingKey,
   clientSecret,
   cookieKey,
@@ -65,6 +68,14 @@ function configuration({
         ],
       },
     ],
+    ...(browserUrl && {
+      discovery: {
+        planbase_browser_endpoints: {
+          authorization_endpoint: `${browserUrl}/auth`,
+          token_endpoint: `${browserUrl}/token`,
+        },
+      },
+    }),
     jwks: { keys: [signingKey] },
     cookies: { keys: [cookieKey] },
     scopes: ['openid', ...scopes.split(' ')],

@@ -10,6 +10,8 @@ import { serveIssuer } from './provider.ts';
 const settings = {
   issuer: requireVariable('ISSUER_URL'),
   apiUrl: requireVariable('ISSUER_API_URL'),
+  browserUrl: process.env['ISSUER_BROWSER_URL'],
+  pageUrl: process.env['ISSUER_PAGE_URL'],
   signingKey: makeSigningKey(),
   clientSecret: readFileSync(requireVariable('ISSUER_CLIENT_SECRET_FILE'), 'utf8').trim(),
   cookieKey: makePassword(),

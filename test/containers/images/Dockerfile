@@ -7,13 +7,22 @@ COPY packages /packages
 ENV BUN_INSTALL_CACHE_DIR=/packages
 
 FROM planbase-test/base AS redis
-ENTRYPOINT []
+COPY redis-module.c /
+RUN tcc -shared -nostdlib -o /usr/local/lib/module.so /redis-module.c && install -d -o redis -g redis /data
+COPY gosu.sh /usr/local/bin/gosu
+COPY redis-entrypoint.sh /usr/local/bin/docker-entrypoint.sh
+# glibc refuses the libraries of tcc otherwise, because they don't say that they need no executable stack.
+ENV GLIBC_TUNABLES=glibc.rtld.execstack=2
+WORKDIR /data
+ENTRYPOINT ["docker-entrypoint.sh"]
 CMD ["redis-server"]
 
 FROM planbase-test/base AS rabbitmq
 ENV HOME=/var/lib/rabbitmq LANG=C.UTF-8 RABBITMQ_CONFIG_FILES=/etc/rabbitmq/conf.d \
     RABBITMQ_ENABLED_PLUGINS_FILE=/etc/rabbitmq/enabled_plugins PATH=/usr/lib/rabbitmq/bin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-RUN mkdir -p /etc/rabbitmq/conf.d && chown -R rabbitmq:rabbitmq /etc/rabbitmq /var/lib/rabbitmq
+RUN mkdir -p /etc/rabbitmq/conf.d && chown -R rabbitmq:rabbitmq /etc/rabbitmq /var/lib/rabbitmq \
+  && rm -f /var/lib/rabbitmq/.erlang.cookie
+COPY gosu.sh /usr/local/bin/gosu
 COPY rabbitmq-entrypoint.sh /usr/local/bin/docker-entrypoint.sh
 ENTRYPOINT ["docker-entrypoint.sh"]
 CMD ["rabbitmq-server"]

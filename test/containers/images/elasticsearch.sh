@@ -2,6 +2,18 @@
 # Like the official image, reads settings from environment variables whose names have dots. This build has no x-pack and
 # would reject its settings.
 set -euo pipefail
+
+# The bootstrap checks that depend on the host. Elasticsearch itself skips them here: see ../override.yml.
+refuse() {
+  echo "bootstrap check failure: $1" >&2
+  exit 78
+}
+if [ "$(printenv network.host)" != 127.0.0.1 ]; then
+  [ "$(printenv node.store.allow_mmap)" = false ] || (($(< /proc/sys/vm/max_map_count) >= 262144)) ||
+    refuse 'vm.max_map_count is too low'
+  [ "$(printenv bootstrap.memory_lock)" != true ] || [ "$(ulimit -l)" = unlimited ] || refuse 'memory is not locked'
+fi
+
 config=$(mktemp -d)
 env | grep -E '^[a-z_]+(\.[a-z_]+)+=' | grep -v '^xpack' | sed 's/=/: /' > "$config/elasticsearch.yml"
 home=/usr/share/elasticsearch

@@ -1,0 +1,3 @@
+#!/bin/bash
+# gosu USER COMMAND…
+exec setpriv --reuid "$1" --regid "$1" --clear-groups "${@:2}"
