@@ -18,7 +18,7 @@ import { readAmount, readDay } from '../../src/sheets/cells.ts';
 import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { openFiles } from '../census/files.ts';
 import { printLines, readWithReview, reviewOptions, shorten } from '../census/review.ts';
-import { explainRefusal, fromOption, openQuoter } from '../quote/quoter.ts';
+import { explainRefusal, fromOption, openQuoterOrExamples } from '../quote/quoter.ts';
 import { apiOptions } from './api-options.ts';
 
 const options = {
@@ -47,7 +47,8 @@ export const census = defineCommand(
   {
     purpose:
       'Prices small-group plans for a census, or tests an individual coverage HRA (ICHRA) for affordability, and writes a ' +
-      'workbook. Names and dates of birth are never sent to the API.',
+      'workbook. Names and dates of birth are never sent to the API. ' +
+      'The plans are those of --from, or else of the running Planbase, or else the fictional examples.',
     operands: [['FILE', 'The census, as CSV or xlsx. examples/census.csv shows the usual columns.']],
     options,
     exitCodes:
@@ -64,12 +65,12 @@ export const census = defineCommand(
     const read = await readWithReview(values, (corrections) =>
       readCensus(file, terms.kind, terms.effectiveDate, corrections),
     );
-    const quoter = await openQuoter(values, env, signal);
+    const quoter = await openQuoterOrExamples(values, env, signal);
     const response = await quoter.post('/v1/group-quotes', toGroupRequest(read, terms));
     if (!response.ok)
       throw new ExplainedError(`The census was not quoted: ${await explainRefusal(response)}`);
     const report = { census: read, terms, quote: (await response.json()) as GroupQuote };
-    await write(toReportSheets(report), signal);
+    await write(toReportSheets(report), quoter.origin, signal);
 
     const problems = listProblems(report);
     printLines([...shorten(problems), ...shorten(listNotes(report)), ...listWarnings(report)]);

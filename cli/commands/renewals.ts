@@ -15,7 +15,7 @@ import type { Quote } from '../../src/plan/types.ts';
 import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { openFiles } from '../census/files.ts';
 import { printLines, readWithReview, reviewOptions, shorten } from '../census/review.ts';
-import { explainRefusal, fromOption, openQuoter } from '../quote/quoter.ts';
+import { explainRefusal, fromOption, openQuoterOrExamples } from '../quote/quoter.ts';
 import { apiOptions } from './api-options.ts';
 
 const options = {
@@ -34,7 +34,8 @@ export const renewals = defineCommand(
     purpose:
       'Groups the clients by urgency, and says what to tell each. ' +
       "The workbook also has both years' premiums after the tax credit, " +
-      'the successor plan, and the cheapest plan of the same metal level. Names and dates of birth are never sent to the API.',
+      'the successor plan, and the cheapest plan of the same metal level. Names and dates of birth are never sent to the API. ' +
+      'The plans are those of --from, or else of the running Planbase, or else the fictional examples.',
     operands: [['FILE', 'The clients, as CSV or xlsx. examples/clients.csv shows the usual columns.']],
     options,
     exitCodes:
@@ -47,7 +48,7 @@ export const renewals = defineCommand(
     const { file, out, write } = await openFiles('client list', operands, values.out);
     const signal = onInterrupt();
     const book = await readWithReview(values, (corrections) => readBook(file, Number(year), corrections));
-    const quoter = await openQuoter(values, env, signal);
+    const quoter = await openQuoterOrExamples(values, env, signal);
     const result = await renewBook(book, async (request) => {
       // Quotes from a folder wait for nothing, so Ctrl-C would not be noticed.
       await new Promise(setImmediate);
@@ -59,7 +60,7 @@ export const renewals = defineCommand(
       throw new ExplainedError(`The clients were not quoted: ${refusal}`);
     });
     const today = findToday();
-    await write(toRenewalSheets(result, today), signal);
+    await write(toRenewalSheets(result, today), quoter.origin, signal);
 
     const problems = listProblems(result);
     printLines([...shorten(problems), ...shorten(listNotes(result)), ...listWarnings(result)]);
