@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { chmodSync, existsSync, lstatSync, mkdirSync, statSync } from 'node:fs';
+import { chmodSync, existsSync, lstatSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
 import { ExplainedError } from '../src/lib/explained-error.ts';
@@ -56,7 +56,10 @@ export function openInstance(name: string, env: Environment): Instance {
     name,
     root,
     top,
-    ports: choosePorts(name, env['PLANBASE_PORT_BASE'] ?? readPortBase({ stateFile })),
+    ports: choosePorts(
+      name,
+      env['PLANBASE_PORT_BASE'] ?? readPortBase({ stateFile }) ?? readComposePortBase(folder),
+    ),
     nodes: nodes.slice(0, Number(env[nodeCountVariable] ?? nodes.length)),
     hasReplicas: env[replicasVariable] === '1' || (name === 'dev' && existsSync(replicasFile({ folder }))),
     folder,
@@ -77,6 +80,14 @@ export function chooseInstance(env: Environment): Instance {
 
 /** Exists if the instance was started with replicas: only they may have the newest data. */
 export const replicasFile = ({ folder }: Pick<Instance, 'folder'>) => join(folder, 'replicas');
+
+/** Has PLANBASE_PORT_BASE while the instance runs in Compose, so that other commands find it without this variable. */
+export const portBaseFile = ({ folder }: Pick<Instance, 'folder'>) => join(folder, 'port-base');
+
+function readComposePortBase(folder: string): string | undefined {
+  const file = portBaseFile({ folder });
+  return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
+}
 
 /**
  * Returns the user's folder for data of programs (XDG Base Directory Specification). For root it is not in /root,

@@ -1,9 +1,10 @@
 import { existsSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { Print } from '../src/terminal/print.ts';
+import { stopCompose } from './compose/lifecycle.ts';
 import { tryConnect } from './control.ts';
 import { removeContainersOf } from './engines/containers.ts';
-import { readEngineKind } from './engines/engine-kind.ts';
+import { readEngineKind, usesCompose } from './engines/engine-kind.ts';
 import type { Instance } from './instance.ts';
 import { isAlive } from './proc/identity.ts';
 import { stopSession } from './proc/stop-session.ts';
@@ -17,7 +18,9 @@ const downWithinMs = 60_000;
  * with whether anything was running.
  */
 export async function stopInstance(instance: Instance, purge: boolean, print: Print): Promise<boolean> {
-  const ran = (await stopBySupervisor(instance)) || (await stopLeftovers(instance, print));
+  const ran = usesCompose(instance)
+    ? await stopCompose(instance, false)
+    : (await stopBySupervisor(instance)) || (await stopLeftovers(instance, print));
   if (purge) await purgeData(instance, print);
   return ran;
 }
@@ -43,6 +46,7 @@ export async function stopLeftovers(instance: Instance, print: Print): Promise<b
 /** Deletes data, logs and keys, but not downloads. */
 export async function purgeData(instance: Instance, print: Print): Promise<void> {
   if (readEngineKind(instance) === 'containers') await removeContainersOf(instance, true, print);
+  if (usesCompose(instance)) await stopCompose(instance, true);
   for (const folder of [instance.folder, dirname(instance.engineFolder), dirname(instance.socketPath)]) {
     if (existsSync(folder)) rmSync(folder, { recursive: true });
   }

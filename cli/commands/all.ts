@@ -2,7 +2,6 @@ import { maintenanceCommands, serviceCommands } from '../../src/commands/all.ts'
 import type { Commands } from '../../src/commands/command.ts';
 import { isProduction } from '../../src/terminal/program.ts';
 import { onInstance } from './on-instance.ts';
-import { onLinux } from './on-linux.ts';
 
 /** Commands that work without servers, on published folders. `cli/launch/package-sets.mjs` lists them, too. */
 const folderCommands: Commands = {
@@ -30,6 +29,7 @@ const apiCommands: Commands = {
   token: async () => (await import('./token.ts')).token,
   import: async () => (await import('./import.ts')).importPlans,
   export: async () => (await import('./export.ts')).exportPlans,
+  examples: async () => (await import('./examples.ts')).examples,
   verify: async () => (await import('./verify.ts')).verify,
   console: async () => (await import('./console.ts')).devConsole,
 };
@@ -37,4 +37,4 @@ const apiCommands: Commands = {
 /** The commands of `planbase`. In production, systemd or containers run the processes, so there is no instance. */
 export const userCommands: Commands = isProduction
   ? { ...folderCommands, ...apiCommands, ...serviceCommands }
-  : { ...folderCommands, ...onLinux(instanceCommands), ...apiCommands, ...onInstance(maintenanceCommands) };
+  : { ...folderCommands, ...instanceCommands, ...apiCommands, ...onInstance(maintenanceCommands) };

@@ -1,9 +1,12 @@
+import { startCompose, stopCompose } from '../../local/compose/lifecycle.ts';
+import { spawnCompose } from '../../local/compose/project.ts';
+import { readComposeParts } from '../../local/compose/status.ts';
 import { tryConnect } from '../../local/control.ts';
-import { chooseAddresses } from '../../local/endpoints.ts';
+import { chooseAddresses, endpointVariables, toEndpoints } from '../../local/endpoints.ts';
+import { choosesCompose } from '../../local/engines/engine-kind.ts';
 import { chooseInstance, type Environment, type Instance, openToEngines } from '../../local/instance.ts';
 import type { Command, Commands } from '../../src/commands/command.ts';
 import { userPath } from '../user-path.ts';
-import { requireLinux } from './on-linux.ts';
 
 /** Gives commands that read the addresses of the engines from the environment those of the instance. */
 export function onInstance(commands: Commands): Commands {
@@ -24,8 +27,12 @@ function withAddresses(command: Command): Command {
       const instance = chooseInstance(env);
       const control = await tryConnect(instance.name);
       control?.close();
+      const isInCompose = (await readComposeParts(instance)) !== undefined;
+      // It must see the issuer and the kernel as the API does.
+      if (isInCompose && command.name === 'doctor')
+        return spawnCompose(instance, env, ['run', '--rm', '--no-TTY', 'cli', 'doctor', ...args]).exited;
       const needsEngines = command.name === 'restore' && !args.includes('--check');
-      return control === undefined && needsEngines
+      return control === undefined && !isInCompose && needsEngines
         ? withStore(instance, env, run)
         : run(chooseAddresses(instance, env, control?.env));
     },
@@ -38,10 +45,14 @@ async function withStore(
   env: Environment,
   run: (variables: Environment) => Promise<number>,
 ): Promise<number> {
-  requireLinux('restore');
+  const parts = ['redis', ...instance.nodes];
+  const endpoints = toEndpoints(instance, env);
+  if (await choosesCompose(instance, endpoints.external, undefined)) {
+    await startCompose({ instance, env, services: parts, print: console.error });
+    return run(endpointVariables(endpoints)).finally(() => stopCompose(instance, false));
+  }
   openToEngines();
   const { startInstance } = await import('../../local/start.ts');
-  const parts = ['redis', ...instance.nodes];
   const { control } = await startInstance({ instance, env, parts, print: console.error });
   try {
     return await run(control.env);

@@ -1,5 +1,7 @@
 import { constants } from 'node:os';
+import { controlContainer } from '../../local/compose/lifecycle.ts';
 import { connect } from '../../local/control.ts';
+import { usesCompose } from '../../local/engines/engine-kind.ts';
 import { chooseInstance } from '../../local/instance.ts';
 import { type Command, type Content, defineCommand } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
@@ -41,6 +43,10 @@ function partCommand(
     const signal = `SIG${given.toUpperCase().replace(/^SIG/, '')}`;
     if (!isSignal(signal))
       throw new ExplainedError(`There is no signal ${given}. Common ones: KILL, TERM, STOP, CONT.`);
+    if (usesCompose(instance)) {
+      await controlContainer(instance, operation, name, signal);
+      return 0;
+    }
     const control = await connect(instance.name);
     await control[operation](name, signal).finally(control.close);
     return 0;

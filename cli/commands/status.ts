@@ -1,3 +1,4 @@
+import { readComposeParts } from '../../local/compose/status.ts';
 import { tryConnect } from '../../local/control.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
 import { findFaults } from '../../local/external.ts';
@@ -27,24 +28,24 @@ export const status = defineCommand(
   async ({ values, env }) => {
     const instance = chooseInstance(env);
     const control = await tryConnect(instance.name);
-    const now = await control?.status();
+    const own = (await control?.status())?.parts ?? (await readComposeParts(instance));
     control?.close();
     const external = await Promise.all(externalServices(instance, env));
-    const primary = now?.env['REDIS_SENTINELS'] === undefined ? undefined : await findPrimary(instance);
+    const primary = control?.env['REDIS_SENTINELS'] === undefined ? undefined : await findPrimary(instance);
     if (values.json) {
-      const parts = [...external, ...(now?.parts ?? [])];
+      const parts = [...external, ...(own ?? [])];
       console.log(
-        JSON.stringify({ instance: instance.name, running: now !== undefined, primary, parts }, null, 2),
+        JSON.stringify({ instance: instance.name, running: own !== undefined, primary, parts }, null, 2),
       );
-    } else if (now === undefined) {
+    } else if (own === undefined) {
       console.log(`The instance ${instance.name} is not running.${describeLeftovers(instance)}`);
     } else {
       const names = ['name', 'state', 'pid', 'port', 'health', 'restarts'] as const;
-      const rows = [...external, ...now.parts].map((part) => names.map((name) => part[name] ?? '-'));
+      const rows = [...external, ...own].map((part) => names.map((name) => part[name] ?? '-'));
       console.log(table([names, ...rows]));
       if (primary !== undefined) console.log(`\nThe Redis primary is ${primary}.`);
     }
-    return now === undefined ? notRunning : 0;
+    return own === undefined ? notRunning : 0;
   },
 );
 

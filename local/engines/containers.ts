@@ -135,7 +135,7 @@ function inContainer(instance: Instance, part: Part, settings: ContainerSettings
 }
 
 /** Returns a name that is unique on this machine, for the container and its volume. */
-function containerName(instance: Instance, part: string): string {
+export function containerName(instance: Instance, part: string): string {
   const hash = createHash('sha256').update(instance.folder).digest('hex').slice(0, 8);
   return `planbase-${instance.name}-${hash}-${part}`;
 }
@@ -150,6 +150,6 @@ function listImages(instance: Instance): Readonly<Record<Engine, string>> {
 }
 
 /** Returns the variables of compose/.env. Those of the environment take precedence, as with `docker compose`. */
-function readVariables({ root }: Instance): Readonly<Record<string, string | undefined>> {
+export function readVariables({ root }: Instance): Readonly<Record<string, string | undefined>> {
   return { ...parseEnv(readFileSync(join(root, 'compose', '.env'), 'utf8')), ...process.env };
 }

@@ -8,6 +8,15 @@ export async function docker(args: readonly string[], options: CommandOptions = 
   return (await runCommand(['docker', ...args], { ...options, failure })).trim();
 }
 
+const answersWithinMs = 15_000;
+
+/** Fills a Go template with what the Docker Engine says about itself. */
+export function readDockerInfo(format: string): Promise<string> {
+  return docker(['info', '--format', format], { timeoutMs: answersWithinMs }).catch((cause) => {
+    throw new ExplainedError('Docker is not responding. Start it, or see why with: docker info', { cause });
+  });
+}
+
 /** Kills and removes those of the containers that exist. */
 export async function removeContainers(names: readonly string[]): Promise<void> {
   const existing = await docker(['ps', '--all', '--format', '{{.Names}}']);

@@ -27,7 +27,8 @@ export function noticeMove(instance: Instance, print: Print): void {
       `This folder was moved, but its plans were not. They are still in ${where}\n${otherwise}`,
     );
   };
-  if (former !== undefined && readEngineKind(instance) === 'containers')
+  const kind = readEngineKind(instance);
+  if (former !== undefined && (kind === 'containers' || kind === 'compose'))
     refuse('Docker volumes named after the old path. Move the folder back.');
   if (former !== undefined && existsSync(former) && !existsSync(engineFolder))
     refuse(`${former}. Move them:\n  mkdir -p ${dirname(engineFolder)} && mv ${former} ${engineFolder}`);

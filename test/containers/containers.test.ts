@@ -5,7 +5,9 @@ import { zipSync } from 'fflate';
 import { toCollectorVariables } from '../../src/config/collector.ts';
 import { settings } from '../../src/config/settings.ts';
 import { until } from '../support/until.ts';
+import { readExamples, toPattern } from '../tutorial/examples.ts';
 import { type Engine, startEngine } from './engine.ts';
+import { signIn } from './sign-in.ts';
 import { buildImages, compose, composeFiles, placeProject, variables } from './stack.ts';
 
 /*
@@ -13,6 +15,8 @@ import { buildImages, compose, composeFiles, placeProject, variables } from './s
  * user's machine.
  */
 const tar = process.env['CONTAINERS_ROOT'] ?? '';
+const { ELASTIC_VERSION = '', ES_MEMORY = '', ES_HEAP = '' } = variables;
+const overrides = { ELASTIC_VERSION, ES_MEMORY, ES_HEAP };
 let engine: Engine;
 
 beforeAll(async () => {
@@ -122,9 +126,119 @@ test('the Elasticsearch nodes form a cluster', async () => {
   }
 });
 
+test('Elasticsearch needs nothing of the host, unless an optional file asks for it', async () => {
+  const read = async (...files: string[]) => {
+    const { es01, es02, es03 } = await services('es-cluster.yml', ...files);
+    return [es01, es02, es03].map(({ environment, ulimits }) => [
+      environment['node.store.allow_mmap'],
+      environment['bootstrap.memory_lock'],
+      ulimits.memlock?.hard,
+    ]);
+  };
+  expect(await read()).toEqual(Array(3).fill(['false', undefined, undefined]));
+  expect(await read('es-memory-maps.yml', 'es-memory-lock.yml')).toEqual(Array(3).fill(['true', 'true', -1]));
+});
+
+test('only one service builds each image', async () => {
+  const built = Object.values(await services('es-cluster.yml', 'compose.yml')).filter(({ build }) => build);
+  expect(built.map(({ image }) => image)).toEqual(['planbase:latest', 'planbase-issuer:latest']);
+});
+
+test("a health check that comes before RabbitMQ's start leaves a cookie that it can read", async () => {
+  const { rabbitmq, rabbitmq2 } = await services('es-cluster.yml', 'compose.yml', 'rabbitmq-cluster.yml');
+  expect(rabbitmq2.healthcheck.test).toEqual(rabbitmq.healthcheck.test);
+  const script = `${rabbitmq.healthcheck.test.slice(1).join(' ')} >&2; stat --format %U ~/.erlang.cookie`;
+  expect(await engine.run(['docker', 'run', '--rm', '--entrypoint=sh', rabbitmq.image, '-c', script])).toBe(
+    'rabbitmq\n',
+  );
+});
+
+test('a Redis with data gets replicas, and all restart after a failover', async () => {
+  const replicated = (...args: string[]) =>
+    composeFiles(engine, ['es-cluster.yml', 'compose.yml', 'redis-replicas.yml'], args);
+  const ask = (service: string, command: string) =>
+    replicated(
+      'exec',
+      '--no-TTY',
+      service,
+      'sh',
+      '-c',
+      `REDISCLI_AUTH=$(cat /run/secrets/redis_password) redis-cli ${command}`,
+    );
+  const servers = ['redis', 'redis2', 'redis3'];
+  try {
+    await compose(engine, 'up', '--detach', '--wait', 'redis');
+    await ask('redis', 'set kept yes');
+    await replicated('up', '--detach', '--wait', 'sentinel1', 'sentinel2', 'sentinel3');
+    await until(
+      'a failover begins',
+      60_000,
+      async () => (await ask('sentinel1', '-p 26379 sentinel failover planbase')) === 'OK\n',
+    );
+    await until('the primary is a replica', 120_000, async () =>
+      (await ask('redis', 'role')).startsWith('slave'),
+    );
+    await replicated('restart', ...servers);
+    for (const server of servers)
+      await until(`${server} has the data`, 60_000, async () => (await ask(server, 'get kept')) === 'yes\n');
+  } finally {
+    await replicated('down', '--volumes', '--timeout', '0');
+  }
+});
+
+/** Pastes lines into an interactive zsh, as on a Mac, in which # begins no comment. */
+async function paste(lines: string): Promise<string> {
+  const input = join(engine.root, 'tmp/pasted');
+  writeFileSync(input, `cd /planbase\n${lines}\n`);
+  return engine.run(['zsh', '--no-rcs', '--interactive', '--no-zle', '--no-monitor'], {
+    env: overrides,
+    input,
+  });
+}
+
+test("with --engines compose, the README's lines, the commands and signing in work", async () => {
+  const api = 'http://127.0.0.1:17480';
+  expect(await paste('./dev up --engines compose --detach')).toContain(`${api}/explore`);
+  for (const example of readExamples(readFileSync('README.md', 'utf8')))
+    expect(await paste(example.commands)).toMatch(toPattern(example));
+  expect(await paste('./dev quote --zip 77004 --age 40')).toContain(`from Planbase at ${api}`);
+  expect(await paste('./dev env')).toContain(`API_URL=${api}\n`);
+  expect(await signIn(engine, api)).toBe('200');
+  // It reaches the engines at their published ports.
+  await paste('./dev audit');
+  expect(await paste('./dev stop relay && ./dev status')).toMatch(/^relay +stopped/m);
+  expect(await paste('./dev start relay && ./dev status')).toMatch(/^relay +ready .* ok/m);
+  expect(await paste('./dev up')).toContain('Already running');
+  await expect(paste('./dev up --engines packages')).rejects.toThrow('has data from compose');
+  expect(await running()).toEqual([]);
+  expect(await paste('./dev down')).toBe('Stopped.\n');
+  await expect(paste('./dev status')).rejects.toThrow('is not running');
+});
+
+test('told that this is macOS, and with no program but Docker, up finds its plans, and Ctrl-C stops it', async () => {
+  writeFileSync(
+    join(engine.root, 'darwin.ts'),
+    "Object.defineProperty(process, 'platform', { value: 'darwin' });",
+  );
+  await paste('mkdir -p /only && ln -sf /usr/bin/docker /only');
+  const dev = 'env PATH=/only /images/bun --preload=/darwin.ts /planbase/cli/main.ts';
+  const read = (name: string) => readFileSync(join(engine.root, 'tmp', name), 'utf8');
+  const up = engine.run(['sh', '-c', `echo $$ > /tmp/pid; exec setsid ${dev} up > /tmp/up`], {
+    env: overrides,
+  });
+  await Promise.race([
+    up,
+    until('up follows the logs', 600_000, async () => read('up').includes('Following')),
+  ]);
+  expect(read('up')).toContain('was already there');
+  expect(await paste(`${dev} status`)).toMatch(/^es01 +ready +- +17490 +ok/m);
+  await engine.run(['kill', '-INT', '--', `-${read('pid').trim()}`]);
+  await up;
+  expect(await paste(`${dev} down --purge`)).toBe('Nothing was running, data removed.\n');
+  expect(await engine.run(['docker', 'volume', 'ls', '--quiet'])).toBe('');
+});
+
 test('./dev up runs the engines as containers and removes them', async () => {
-  const { ELASTIC_VERSION = '', ES_MEMORY = '', ES_HEAP = '' } = variables;
-  const overrides = { ELASTIC_VERSION, ES_MEMORY, ES_HEAP };
   const dev = (args: readonly string[], env = {}) =>
     engine.run(['/images/bun', '/planbase/cli/main.ts', ...args], { env: { ...overrides, ...env } });
   const containers = async () =>
@@ -132,7 +246,6 @@ test('./dev up runs the engines as containers and removes them', async () => {
       .trim()
       .split('\n')
       .filter(Boolean);
-  await engine.run(['ln', '--symbolic', '/images/fetched/node_modules', '/planbase/node_modules']);
 
   const noImage = { REDIS_VERSION: 'none' };
   await expect(dev(['up', '--engines', 'containers'], noImage)).rejects.toThrow('docker pull');
@@ -169,6 +282,14 @@ test('all containers become healthy and verify passes', async () => {
     2, 2, 2, 1, 1,
   ]);
   expect(await runCommand('verify')).toContain('Planbase works at http://proxy:8080.');
+});
+
+test('one command loads the examples, and signing in needs no name for the issuer', async () => {
+  expect(await runCommand('examples')).toContain('plan 12xvxc345ssdsds-508 was written');
+  expect(await runCommand('quote', '--zip', '77004', '--age', '40')).toContain('Bayou Lantern');
+  expect(await signIn(engine, 'http://127.0.0.1:8080')).toBe('200');
+  await doMainJob();
+  await expect(runCommand('examples')).rejects.toThrow('plans of your own');
 });
 
 test('the image fetches, imports, exports and publishes plans, as its unprivileged user', async () => {

@@ -1,18 +1,17 @@
 # The suite `containers` adds this to the compose files. It uses local replacements for all images. The machine may not
-# allow the open files and locked memory that Elasticsearch requires when it listens on other addresses, so its nodes
+# allow the open files that Elasticsearch requires when it listens on other addresses, so its nodes
 # share one network namespace. Elasticsearch is 7.17 from Maven Central, without security and without Kibana.
 x-node: &node
   pull_policy: never
   entrypoint: !override [docker-entrypoint.sh]
-  ulimits: !override { nofile: { soft: 16384, hard: 16384 } }
+  ulimits: { nofile: { soft: 16384, hard: 16384 } }
+  stop_grace_period: 2s
   healthcheck:
     test: [CMD-SHELL, 'curl --silent --fail "http://127.0.0.1:9200/_cluster/health?wait_for_nodes=3&timeout=2s"']
     interval: 2s
 
 x-settings: &settings
-  cluster.name: es-docker-cluster
   discovery.seed_hosts: 127.0.0.1:9300,127.0.0.1:9301,127.0.0.1:9302
-  cluster.initial_master_nodes: es01,es02,es03
   http.host: 0.0.0.0
   transport.host: 127.0.0.1
   cluster.routing.allocation.disk.threshold_enabled: 'false'
@@ -21,17 +20,22 @@ x-settings: &settings
 services:
   es01:
     <<: *node
-    environment: !override { <<: *settings, node.name: es01, http.port: '9200', transport.port: '9300' }
+    environment: { <<: *settings, http.port: '9200', transport.port: '9300' }
     volumes: !override [es01:/usr/share/elasticsearch/data]
+    networks:
+      default: { aliases: [es02, es03] }
+    ports: ['127.0.0.1:17491:9201', '127.0.0.1:17492:9202']
   es02:
     <<: *node
     network_mode: service:es01
-    environment: !override { <<: *settings, node.name: es02, http.port: '9201', transport.port: '9301' }
+    ports: !reset []
+    environment: { <<: *settings, http.port: '9201', transport.port: '9301' }
     volumes: !override [es02:/usr/share/elasticsearch/data]
   es03:
     <<: *node
     network_mode: service:es01
-    environment: !override { <<: *settings, node.name: es03, http.port: '9202', transport.port: '9302' }
+    ports: !reset []
+    environment: { <<: *settings, http.port: '9202', transport.port: '9302' }
     volumes: !override [es03:/usr/share/elasticsearch/data]
   certificates: { pull_policy: never, entrypoint: !override ['true'] }
   elasticsearch-users: { pull_policy: never, entrypoint: !override ['true'] }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { elasticsearchHome } from '../../local/engines/elasticsearch-home.ts';
 import { openInstance } from '../../local/instance.ts';
+import { copyCheckout } from '../support/checkout.ts';
 import type { Engine } from './engine.ts';
 
 const projectRoot = join(import.meta.dir, '..', '..');
@@ -31,12 +32,8 @@ const replacementImages: Readonly<Record<string, string>> = {
 /** Copies the project without ignored files into the engine's root, and creates the secrets there. */
 export async function placeProject(engine: Engine): Promise<void> {
   const target = join(engine.root, 'planbase');
-  const { stdout } = Bun.spawnSync(['git', 'ls-files', '--cached', '--others', '--exclude-standard', '-z'], {
-    cwd: projectRoot,
-  });
-  for (const file of stdout.toString().split('\0').filter(Boolean)) {
-    cpSync(join(projectRoot, file), join(target, file));
-  }
+  copyCheckout(target);
+  cpSync(join(import.meta.dir, 'override.yml'), join(target, 'compose', 'dev.override.yml'));
   await engine.run(['/planbase/compose/secrets.sh']);
   // Without authentication, and in one network namespace: see override.yml.
   const urls = [9200, 9201, 9202].map((port) => `http://es01:${port}`).join(',');
@@ -52,6 +49,7 @@ export async function buildImages(engine: Engine, tar: string): Promise<void> {
     recursive: true,
   });
   fetchPackages(context);
+  await engine.run(['ln', '--symbolic', '/images/fetched/node_modules', '/planbase/node_modules']);
   await engine.run(['docker', 'import', '-', 'planbase-test/base'], { input: tar });
   for (const [target, tag] of Object.entries(replacementImages)) {
     await engine.run([

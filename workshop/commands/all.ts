@@ -1,16 +1,17 @@
 import { userCommands } from '../../cli/commands/all.ts';
-import { onLinux } from '../../cli/commands/on-linux.ts';
 import type { Commands } from '../../src/commands/command.ts';
+import { onLinux } from './on-linux.ts';
 
 /** The commands of `./dev`. */
 export const devCommands: Commands = {
   ...userCommands,
+  test: async () => (await import('./test.ts')).test,
   ...onLinux({
-    test: async () => (await import('./test.ts')).test,
     bench: async () => (await import('./bench.ts')).bench,
     load: async () => (await import('./load.ts')).load,
     chaos: async () => (await import('./chaos.ts')).chaos,
   }),
+  watch: async () => (await import('./watch.ts')).watch,
   page: async () => (await import('./page.ts')).page,
   model: async () => (await import('./model.ts')).model,
 };

@@ -1,6 +1,7 @@
 import { chooseInstance } from '../../local/instance.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { onInterrupt, untilAborted } from '../../src/terminal/interrupt.ts';
+import { watchSources } from '../watch/sources.ts';
 
 export const page = defineCommand(
   'page',
@@ -15,8 +16,8 @@ export const page = defineCommand(
   async ({ env }) => {
     // `./dev help` loads this file without the development tools.
     const { servePage } = await import('../page/serve.ts');
-    const { buildToDebug, watchSources } = await import('../page/watch.ts');
-    const { ports } = chooseInstance(env);
+    const { buildToDebug } = await import('../page/build.ts');
+    const { ports, root } = chooseInstance(env);
     const signal = onInterrupt();
     const build = async () => {
       const built = await buildToDebug();
@@ -26,7 +27,7 @@ export const page = defineCommand(
       return built;
     };
     const server = await servePage(ports.page, `http://127.0.0.1:${ports.api}`, await build());
-    watchSources(signal, async () => server.show(await build()));
+    watchSources(root, signal, async () => server.show(await build()));
     console.log(`Example plans, without servers:  ${server.url}
 Staff views, with ./dev up:      ${server.url}explore
 Both reload when you save a file. Press Ctrl-C to stop.`);

@@ -12,7 +12,10 @@ export function onLinux(commands: Commands): Commands {
       return {
         ...command,
         async run(args, env) {
-          requireLinux(name);
+          if (!hasServers)
+            throw new ExplainedError(
+              `${name} needs Linux, because it measures and controls processes through /proc.`,
+            );
           openToEngines();
           return await command.run(args, env);
         },
@@ -20,12 +23,4 @@ export function onLinux(commands: Commands): Commands {
     },
   ]);
   return Object.fromEntries(entries);
-}
-
-export function requireLinux(command: string): void {
-  if (hasServers) return;
-  throw new ExplainedError(
-    `${command} needs Linux, because Planbase's servers run only there. ` +
-      'On this system, you can publish a folder and quote from it: see docs/publish.md.',
-  );
 }

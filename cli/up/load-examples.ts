@@ -1,0 +1,29 @@
+import { toEndpoints } from '../../local/endpoints.ts';
+import type { Environment, Instance } from '../../local/instance.ts';
+import { Names } from '../../src/names.ts';
+import type { Print } from '../../src/terminal/print.ts';
+import { hasOwnPlans, markExamples, writeExampleMarket, writeExamples, writeSample } from '../examples.ts';
+
+interface Options {
+  readonly instance: Instance;
+  readonly env: Environment;
+  readonly token: string;
+  readonly print: Print;
+  readonly signal: AbortSignal;
+}
+
+/** Writes the examples that are missing. Resolves with false instead if the store has other plans. */
+export async function loadExamples({ instance, env, token, print, signal }: Options): Promise<boolean> {
+  const { apiUrl, redisUrl } = toEndpoints(instance, env);
+  const target = { instance, apiUrl, token, print };
+  const names = new Names(env['NAME_PREFIX'] || undefined);
+  if (await hasOwnPlans({ redisUrl, names }, target)) {
+    // Earlier releases left their examples unmarked.
+    await markExamples(target);
+    return false;
+  }
+  await writeSample(target);
+  await writeExamples(target, signal);
+  await writeExampleMarket(target, signal);
+  return true;
+}
