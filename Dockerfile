@@ -1,7 +1,8 @@
 # One image for the roles (api by default, relay, search-consumer, history-consumer) and for commands such as import.
 ARG BUN_VERSION=1.5.0
 
-FROM oven/bun:${BUN_VERSION}-slim AS packages
+# These packages have no native code, so an image for another processor is built without emulation.
+FROM --platform=${BUILDPLATFORM:-linux} oven/bun:${BUN_VERSION}-slim AS packages
 WORKDIR /app
 COPY package.json package-lock.json ./
 # Optional packages are for ./dev and the npm package.

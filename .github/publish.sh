@@ -45,11 +45,12 @@ sed "s|^$line\$|  repository: $image|" charts/planbase/values.yaml > "$work/plan
 helm package "$work/planbase" --version "$version" --app-version "$version" --destination "$work"
 
 if ! is_published planbase; then
-  docker build --tag "$image:$version" \
+  docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
+  # The default builder makes images for one platform only.
+  docker buildx create --use
+  docker buildx build --platform linux/amd64,linux/arm64 --push --tag "$image:$version" \
     --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" \
     --label "org.opencontainers.image.revision=$GITHUB_SHA" .
-  docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
-  docker push "$image:$version"
 fi
 
 if ! is_published charts/planbase; then

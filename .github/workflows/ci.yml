@@ -61,8 +61,6 @@ jobs:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           persist-credentials: false
-      - name: Allow Elasticsearch's memory maps
-        run: sudo sysctl --write vm.max_map_count=1048576
       - run: ./secrets.sh
       # A step that times out fails, so the logs are printed. A job that times out is only canceled.
       - run: docker compose up -d --build --wait
@@ -74,6 +72,53 @@ jobs:
         run: |
           docker compose ps --all
           docker compose logs --no-color --timestamps --tail 200
+
+  # Publishing waits for neither this job nor the next.
+  quote:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: macos-15, program: ./dev }
+          - { os: windows-2025, program: node cli/planbase }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 15
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - name: Run the README's quote, and compare the tax credit
+        run: |
+          read -ra words < <(grep -m 1 '^\./dev quote' README.md)
+          credit=$(grep -m 1 '^You may get a tax credit' README.md)
+          ${{ matrix.program }} "${words[@]:1}" | tee quote.txt
+          grep -F "$credit" quote.txt
+
+  elasticsearch-9:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - run: sudo sh local/apt-install.sh redis-server rabbitmq-server
+      - name: Start the Elasticsearch of compose/
+        run: |
+          version=$(sed -n 's/^ELASTIC_VERSION=//p' compose/.env)
+          docker run --detach --name elasticsearch --publish 127.0.0.1:9200:9200 --memory 4g \
+            --env discovery.type=single-node --env xpack.security.enabled=false \
+            --env cluster.routing.allocation.disk.threshold_enabled=false \
+            "docker.elastic.co/elasticsearch/elasticsearch:$version"
+          curl --silent --show-error --fail --retry 60 --retry-delay 3 --retry-all-errors \
+            'http://127.0.0.1:9200/_cluster/health?wait_for_status=yellow'
+      - run: ./dev test --elasticsearch http://127.0.0.1:9200 search rebuild
+      - name: Print the logs
+        if: failure()
+        run: docker logs --tail 200 elasticsearch
 
   # It skips a version that is published, so a version whose first run failed is published by the run that fixes it.
   publish:

@@ -44,7 +44,10 @@ async function publish({ image = '404', chart = '404', version = '1.2.3', reposi
       stdio: ['ignore', 'pipe', 'pipe'],
     }),
   );
-  return { ...ended, pushed: [...ended.output.matchAll(/^\w+ push.* (\S+)$/gm)].map(([, to]) => to) };
+  return {
+    ...ended,
+    pushed: [...ended.output.matchAll(/(?:--push --tag|^helm push.*) (\S+)/gm)].map(([, to]) => to),
+  };
 }
 
 const [image, chart] = ['ghcr.io/acme/planbase:1.2.3', 'oci://ghcr.io/acme/charts'];
@@ -53,7 +56,17 @@ test('a new version gets an image, and then a chart that names it', async () => 
   const { code, pushed, output } = await publish({});
   expect([code, pushed]).toEqual([0, [image, chart]]);
   expect(output).toContain('\n  repository: ghcr.io/acme/planbase\n');
+  expect(output).toContain('--platform linux/amd64,linux/arm64');
   expect(output).toContain('--version 1.2.3 --app-version 1.2.3');
+});
+
+test("the image's packages are the same on every processor, as the Dockerfile assumes", async () => {
+  const { packages } = await Bun.file('package-lock.json').json();
+  const isInImage = (path: string) => path !== '' && !packages[path].dev && !packages[path].optional;
+  const native = Object.keys(packages)
+    .filter(isInImage)
+    .filter((path) => packages[path].cpu || [...new Bun.Glob('**/*.node').scanSync(path)].length > 0);
+  expect(native).toEqual([]);
 });
 
 test('a repeated run publishes only what is missing', async () => {
