@@ -2,6 +2,8 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { UsageError } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { hidePasswords } from '../../src/lib/hide-passwords.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
 import type { Sheet } from '../../src/sheets/sheet.ts';
 import { writeWorkbook } from '../../src/sheets/write-workbook.ts';
 import { userPath } from '../user-path.ts';
@@ -19,8 +21,15 @@ export async function openFiles(
   if (isSameFile(userPath(path), out))
     throw new UsageError(`--out would overwrite the ${noun}. Name another file.`);
   if (!(await file.exists())) throw new ExplainedError(`There is no file ${file.name}.`);
-  const write = async (sheets: readonly Sheet[], signal: AbortSignal) => {
-    const workbook = await writeWorkbook(sheets);
+  /** @param origin of the plans, which may be fictional. Whoever gets the workbook must see it, too */
+  const write = async (sheets: readonly Sheet[], origin: string, signal: AbortSignal) => {
+    const note = `The plans are ${hidePasswords(origin)}.`;
+    console.error(toPrintable(note));
+    const workbook = await writeWorkbook(
+      sheets.map((sheet) =>
+        sheet.name === 'About' ? { ...sheet, rows: [...sheet.rows, ['Plans', note]] } : sheet,
+      ),
+    );
     await writeWhole(out, signal, async (written) => void (await Bun.write(written, workbook)));
   };
   return { file, out, write };

@@ -27,7 +27,7 @@ export interface Quoter {
 }
 
 /** Opens the folder of `--from`, or else the API. Throws a ExplainedError if the folder cannot be read. */
-export async function openQuoter(source: Source, env: Environment, signal: AbortSignal): Promise<Quoter> {
+async function openQuoter(source: Source, env: Environment, signal: AbortSignal): Promise<Quoter> {
   const { from, url, token } = source;
   if (from !== undefined) {
     if ((url ?? token) !== undefined) throw new UsageError('Give --from, or --url and --token, not both.');
@@ -72,10 +72,8 @@ export async function openQuoterOrExamples(
 ): Promise<Quoter> {
   const { from, url, token, org = defaultAccount.org } = source;
   if ((from ?? url ?? token) !== undefined || isProduction) return openQuoter(source, env, signal);
-  const { tryConnect } = await import('../../local/control.ts');
-  const running = await tryConnect(chooseInstance(env).name);
-  running?.close();
-  if (running !== undefined) return openQuoter(source, env, signal);
+  const { isRunning } = await import('../../local/running.ts');
+  if (await isRunning(chooseInstance(env))) return openQuoter(source, env, signal);
   const { publishExamples } = await import('../publish/from-examples.ts');
   return openPublished(
     await publishExamples(org),

@@ -175,6 +175,8 @@ interface IssuerMetadata {
   readonly jwks_uri?: unknown;
   readonly authorization_endpoint?: unknown;
   readonly token_endpoint?: unknown;
+  /** Only from the development issuer in Compose, whose own name browsers cannot resolve. */
+  readonly planbase_browser_endpoints?: Pick<IssuerMetadata, 'authorization_endpoint' | 'token_endpoint'>;
 }
 
 /** Fetches the issuer's discovery document. Rejects if there is none, or if it names another issuer. */

@@ -32,7 +32,8 @@ export function createSignIn(
 }
 
 async function findSignIn(issuer: string, parameters = new URLSearchParams()): Promise<SignIn> {
-  const { authorization_endpoint, token_endpoint } = await discover(issuer);
+  const metadata = await discover(issuer);
+  const { authorization_endpoint, token_endpoint } = metadata.planbase_browser_endpoints ?? metadata;
   const authorizationUrl = new URL(endpoint(authorization_endpoint));
   for (const [name, value] of parameters) authorizationUrl.searchParams.set(name, value);
   return { authorizationUrl: authorizationUrl.href, tokenUrl: endpoint(token_endpoint) };

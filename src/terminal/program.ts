@@ -10,7 +10,7 @@ export const isProduction = process.env['PLANBASE_INSTANCE'] === 'none';
 /** Whether this is a developer's checkout, with `./dev`. */
 export const isCheckout = !isProduction && existsSync(join(root, 'dev'));
 
-/** Whether this system can run an instance. Its supervisor needs `/proc`, and its engines come from Debian. */
+/** Whether this system can run an instance without Compose. Its supervisor needs `/proc`, and its engines come from Debian. */
 export const hasServers = process.platform === 'linux';
 
 const inCheckout = process.platform === 'win32' ? 'node cli/planbase' : './dev';

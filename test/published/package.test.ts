@@ -11,7 +11,7 @@ const runOnNode = await buildPackage(folder);
 const readme = await Bun.file('packages/planbase-quotes/README.md').text();
 const examples = [...readme.matchAll(/```[jt]s\n(.*?)```/gs)].map(([, code]) => code);
 
-test("the README's examples run on Node.js, and print what it says", async () => {
+test("the README's examples run, and print what it says", async () => {
   const transpiler = new Bun.Transpiler({ loader: 'ts' });
   const [quote, drugs, errors] = await Promise.all(
     examples.map((code) => runOnNode(transpiler.transformSync(code))),

@@ -2,6 +2,7 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import { mkdirSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { unzipSync } from 'fflate';
 import { root } from '../../src/terminal/program.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
@@ -20,10 +21,10 @@ const start = (command: string) =>
 const run = (command: string) => readEnd(start(command));
 const writeLines = (name: string, ...lines: string[]) =>
   writeFileSync(join(folder, name), lines.join('\r\n'));
+writeLines('book.csv', 'Client,ZIP,Income,DOBs,Current plan', 'Ann,75204,52000,1/2/1997,98102TX0010001');
+writeLines('census.csv', 'Name,Relationship,DOB,Salary,ZIP', 'Ann,EE,3/14/1984,50000,77004');
 
 test('publishes, quotes, and writes workbooks that are as private as the umask says', async () => {
-  writeLines('book.csv', 'Client,ZIP,Income,DOBs,Current plan', 'Ann,75204,52000,1/2/1997,98102TX0010001');
-  writeLines('census.csv', 'Name,Relationship,DOB,Salary,ZIP', 'Ann,EE,3/14/1984,50000,77004');
   expect(await run('planbase publish site --examples')).toMatchObject({ code: 0 });
   expect((await run('planbase quote --zip 77004 --age 40')).output).toContain('Bayou Lantern');
   const umask = process.umask(0o077);
@@ -60,22 +61,37 @@ test.each([
   expect(await child.exited).toBe(code);
 });
 
-test.each(['darwin', 'win32'])('told that this is %s, quote works and up asks for Linux', async (system) => {
-  writeLines(
-    `${system}.ts`,
-    `Object.defineProperty(process, 'platform', { value: '${system}' });`,
-    'process.getuid = undefined;',
-  );
-  const runThere = (command: string) => {
-    const words = [
-      process.execPath,
-      `--preload=./${system}.ts`,
-      join(root, 'cli/main.ts'),
-      ...command.split(' '),
-    ];
-    return readEnd(Bun.spawn(words, { cwd: folder, env: { PATH: bin }, stderr: 'pipe' }));
-  };
-  expect(await runThere(`publish ${system} --examples`)).toMatchObject({ code: 0 });
-  expect(await runThere(`quote --from ${system} --zip 77004 --age 40`)).toMatchObject({ code: 0 });
-  expect(await runThere('up')).toMatchObject({ code: 1, errors: expect.stringContaining('up needs Linux') });
-});
+test.each(['darwin', 'win32'])(
+  'told that this is %s, quoting works and up asks for Docker',
+  async (system) => {
+    writeLines(
+      `${system}.ts`,
+      `Object.defineProperty(process, 'platform', { value: '${system}' });`,
+      'process.getuid = undefined;',
+    );
+    const runThere = (command: string) => {
+      const words = [
+        process.execPath,
+        `--preload=./${system}.ts`,
+        join(root, 'cli/main.ts'),
+        ...command.split(' '),
+      ];
+      return readEnd(Bun.spawn(words, { cwd: folder, env: { PATH: bin }, stderr: 'pipe' }));
+    };
+    expect(await runThere(`publish ${system} --examples`)).toMatchObject({ code: 0 });
+    expect(await runThere(`quote --from ${system} --zip 77004 --age 40`)).toMatchObject({ code: 0 });
+    for (const command of [
+      'renewals book.csv --year 2027',
+      'census census.csv --effective 2027-01-01 --ichra 400',
+    ]) {
+      const note = 'The plans are fictional examples';
+      expect(await runThere(`${command} --out out.xlsx`)).toMatchObject({
+        code: 0,
+        errors: expect.stringContaining(note),
+      });
+      const files = Object.values(unzipSync(await Bun.file(join(folder, 'out.xlsx')).bytes()));
+      expect(Buffer.concat(files).includes(note)).toBe(true);
+    }
+    expect(await runThere('up')).toMatchObject({ code: 1, errors: expect.stringContaining('needs Docker') });
+  },
+);

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { installPrograms } from '../../local/install.ts';
+import { installPrograms } from '../../local/programs.ts';
 import { startChromium } from '../support/chromium.ts';
 import { startStaticHost } from '../support/static-host.ts';
 import { checkOut } from '../upgrade/check-out.ts';

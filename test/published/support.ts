@@ -70,13 +70,22 @@ export function start(folder: string, args: readonly string[], input = '') {
 export const planbase = (folder: string, args: readonly string[], input = '') =>
   readEnd(start(folder, args, input));
 
-/** Builds `planbase-quotes` in an empty folder, and returns a function that runs a script there on Node.js. */
+/** The package needs Node.js 20, and Debian 12 has 18. */
+function chooseRuntime(): string[] {
+  const version = Bun.spawnSync(['node', '--print', 'process.versions.node']).stdout.toString().trim();
+  if (Number.parseInt(version, 10) >= 20) return ['node', '--input-type=module'];
+  console.warn(`Node.js ${version} is too old for planbase-quotes, so its tests run on Bun instead.`);
+  return [process.execPath];
+}
+
+/** Builds `planbase-quotes` in an empty folder, and returns a function that runs a script there. */
 export async function buildPackage(folder: string) {
   const source = 'packages/planbase-quotes';
   await Bun.$`${process.execPath} ${source}/build.ts ${folder}/dist && cp ${source}/package.json ${folder}`;
+  const runtime = chooseRuntime();
   return (script: string, input = '') =>
     readEnd(
-      Bun.spawn(['node', '--input-type=module', '-e', script], {
+      Bun.spawn([...runtime, '-e', script], {
         cwd: folder,
         stdio: [Buffer.from(input), 'pipe', 'pipe'],
       }),

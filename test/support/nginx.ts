@@ -1,8 +1,11 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { findProgram } from '../../local/programs.ts';
 import { atEnd, makeFolder } from './at-end.ts';
 import { freePort } from './redis.ts';
 import { until } from './until.ts';
+
+const included = `"${resolve('compose/proxy/planbase.conf')}"`;
 
 /**
  * Starts nginx with `compose/proxy/nginx.conf` in front of two API processes, and waits until it responds. Returns its
@@ -16,7 +19,7 @@ export async function startNginx(upstreams: readonly [string, string]): Promise<
   const replaced = {
     'server api:8080 max_fails=1 fail_timeout=2s resolve;': servers.join(' '),
     'listen 8080': `listen 127.0.0.1:${port}`,
-    '/etc/nginx/planbase.conf': resolve('compose/proxy/planbase.conf'),
+    '/etc/nginx/planbase.conf': included,
   };
   let text = await readFile('compose/proxy/nginx.conf', 'utf8');
   for (const [from, to] of Object.entries(replaced)) {
@@ -51,7 +54,7 @@ export async function startSite(upstream: string): Promise<string> {
     .replace('listen 443', `listen 127.0.0.1:${port}`)
     .replace(/(?<=ssl_certificate )\S+(?=;)/, certificate)
     .replace(/(?<=ssl_certificate_key )\S+(?=;)/, key)
-    .replace('/opt/planbase/current', resolve('.'));
+    .replace('/opt/planbase/current/compose/proxy/planbase.conf', included);
   const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
     (name) => `${name}_temp_path ${folder}/nginx-${name};`,
   );
@@ -63,7 +66,8 @@ export async function startSite(upstream: string): Promise<string> {
 async function run(folder: string, text: string, url: string): Promise<string> {
   const file = join(folder, 'nginx.conf');
   await writeFile(file, text);
-  const server = Bun.spawn(['nginx', '-e', 'stderr', '-c', file, '-g', 'daemon off; master_process off;'], {
+  const nginx = findProgram('nginx') ?? 'nginx';
+  const server = Bun.spawn([nginx, '-e', 'stderr', '-c', file, '-g', 'daemon off; master_process off;'], {
     stdout: 'ignore',
     stderr: 'ignore',
   });

@@ -34,8 +34,8 @@ export async function startSecuredNode(prefix: string) {
       .replace(/^chown .*$/m, '')
       .replaceAll(' /certificates', ` ${home}/config/certificates`)
       .replaceAll('/run/secrets', `${folder}/secrets`)
-      .replace('/instances.yml', resolve('compose/elasticsearch/instances.yml'))
-      .replace('/role.json', resolve('src/es/role.json'))
+      .replace('/instances.yml', $.escape(resolve('compose/elasticsearch/instances.yml')))
+      .replace('/role.json', $.escape(resolve('src/es/role.json')))
       .replace('https://es01:9200/', `${url}/`);
     return $`bash -c ${script}`.env({ ...env, TMPDIR: folder }).text();
   };
