@@ -1,0 +1,147 @@
+/**
+ * A household's next deadline to enroll in an individual plan, together with the start that it buys. Nothing else decides
+ * either: the page, a broker's book and the terminal quote from that start, and put the rest into words.
+ */
+import {
+  type Chance,
+  listAroundLoss,
+  listMonthly,
+  listOpenEnrollment,
+  lossDays,
+  type Right,
+} from './chances.ts';
+import { addDays, type Day, toNextMonth, toYear } from './days.ts';
+import { hasOwnExchange } from './exchanges.ts';
+
+export interface Enrolling {
+  /** Empty while it is not known, which gives the dates of HealthCare.gov. */
+  readonly state: string;
+  /** Default: the year in which the household would start. */
+  readonly planYear?: number | undefined;
+  /** The last day of other coverage that the household loses or has lost. */
+  readonly coverageEnds?: Day | undefined;
+  /** A start that the household has chosen instead of the earliest. One in another plan year is ignored. */
+  readonly start?: Day | undefined;
+  /** Whether its plan of the year before does not renew. */
+  readonly losesPlan?: boolean | undefined;
+  /** Whether someone who applies is a tribal member, so that all can enroll in any month (45 CFR 155.420(d)(8)). */
+  readonly isTribal?: boolean | undefined;
+}
+
+export type Calendar = Facts & (Dated | Undated);
+
+interface Facts {
+  readonly today: Day;
+  /** The first day of coverage, and so of the prices. It is January 1 if no month of the plan year is left. */
+  readonly start: Day;
+  /** The open enrollment for the following plan year, which may have begun. */
+  readonly nextYear: Chance;
+  readonly loss: Loss | undefined;
+}
+
+/** Enrolling from `opens` through `deadline` buys `start`. */
+interface Dated extends Chance {
+  readonly status: 'open' | 'not-begun';
+  /** Until then, whoever misses the deadline can still enroll without another life event. */
+  readonly lastDay: Day;
+}
+
+type Undated = { readonly right?: undefined; readonly deadline?: undefined } & (
+  | {
+      /** `closed`: enrolling takes a life event. `unknown`: only the exchange knows the dates of its open enrollment. */
+      readonly status: 'closed' | 'unknown' | 'year-over';
+    }
+  // The chosen start takes a life event, but another one does not.
+  | { readonly status: 'other-start'; readonly instead: Chance }
+);
+
+export interface Loss {
+  readonly lastCoveredDay: Day;
+  /** The last of the 60 days after it. */
+  readonly lastDay: Day;
+  /** A job's plan need not take anyone later. */
+  readonly lastDayForJob: Day;
+  /** Whether coverage that has not ended yet will leave a gap before the start. */
+  readonly hasGapAhead: boolean;
+  /** What is left after the 60 days if the coverage was Medicaid or CHIP, which nobody is asked. */
+  readonly ifMedicaid: Chance | undefined;
+}
+
+/** On HealthCare.gov. Other exchanges may choose to give as many (45 CFR 155.420(c)(6)). */
+const medicaidDays = 90;
+/** 29 CFR 2590.701-6(a)(4) */
+const jobDays = 30;
+
+/** @param today by the household's own clock, because deadlines end at its midnight */
+export function findCalendar(today: Day, household: Enrolling): Calendar {
+  const { state, coverageEnds = '', planYear = findPlanYear(today, household) } = household;
+  const isInYear = (day: Day | undefined) => day !== undefined && toYear(day) === planYear;
+  const all = listChances(household, planYear).filter(
+    ({ opens, deadline }) => opens <= deadline && today <= deadline,
+  );
+  const chances = all.filter(({ start }) => isInYear(start)).sort(byMerit(today));
+  const earliest = chances.find(({ start }) => start > coverageEnds) ?? chances[0];
+  const start = [household.start, earliest?.start, toNextMonth(today)].find(isInYear) ?? `${planYear}-01-01`;
+  const [nextYear] = listOpenEnrollment(state, planYear + 1);
+  const facts = { today, start, nextYear, loss: findLoss(today, household, start) };
+  if (toYear(today) > planYear) return { ...facts, status: 'year-over' };
+  if (earliest === undefined) return { ...facts, status: 'closed' };
+  const chance = chances.find((each) => each.start === start);
+  if (chance === undefined) return { ...facts, status: 'other-start', instead: earliest };
+  if (chance.isAssumed) return { ...facts, status: 'unknown' };
+  const status = today < chance.opens ? 'not-begun' : 'open';
+  return { ...facts, ...chance, status, lastDay: findLastDay(chance.deadline, all) };
+}
+
+/** From November, only a loss of coverage is a reason to buy a plan for the rest of the year. */
+function findPlanYear(today: Day, { start, coverageEnds }: Enrolling): number {
+  const afterLoss = coverageEnds === undefined ? [] : listAroundLoss('lost-coverage', coverageEnds);
+  const day = start ?? afterLoss.find(({ deadline }) => today <= deadline)?.start;
+  return day === undefined ? toYear(today) + (today.slice(5) >= '11-01' ? 1 : 0) : toYear(day);
+}
+
+const listChances = ({ state, coverageEnds, losesPlan, isTribal }: Enrolling, planYear: number): Chance[] => [
+  ...(coverageEnds === undefined ? [] : listAroundLoss('lost-coverage', coverageEnds)),
+  ...listOpenEnrollment(state, planYear),
+  ...(losesPlan ? listAroundLoss('lost-plan', `${planYear - 1}-12-31`) : []),
+  ...(isTribal ? listMonthly('tribal', `${planYear - 1}-12-01`, `${planYear}-12-31`) : []),
+];
+
+/** Open enrollment needs no proof, so its deadline is named as long as it buys the same start as these. */
+const fallbacks: readonly Right[] = ['lost-plan', 'tribal'];
+
+/** The earliest start comes first, and for the same start, the surest way to get it. */
+function byMerit(today: Day) {
+  const toDoubt = ({ opens, isAssumed, right }: Chance) =>
+    (today < opens ? 4 : 0) + (isAssumed ? 2 : 0) + (fallbacks.includes(right) ? 1 : 0);
+  return (a: Chance, b: Chance) =>
+    Date.parse(a.start) - Date.parse(b.start) ||
+    toDoubt(a) - toDoubt(b) ||
+    Date.parse(b.deadline) - Date.parse(a.deadline);
+}
+
+/** Follows the chances as far as one leads to the next without a break. */
+function findLastDay(day: Day, chances: readonly Chance[]): Day {
+  const after = addDays(day, 1);
+  const next = chances.find(
+    ({ opens, deadline, isAssumed }) => !isAssumed && opens <= after && after <= deadline,
+  );
+  return next === undefined ? day : findLastDay(next.deadline, chances);
+}
+
+function findLoss(today: Day, { state, coverageEnds }: Enrolling, start: Day): Loss | undefined {
+  if (coverageEnds === undefined) return undefined;
+  const lastDay = addDays(coverageEnds, lossDays);
+  const isLonger = today > lastDay && !hasOwnExchange(state, toYear(start));
+  const longer = isLonger ? listAroundLoss('lost-coverage', coverageEnds, medicaidDays) : [];
+  return {
+    lastCoveredDay: coverageEnds,
+    lastDay,
+    lastDayForJob: addDays(coverageEnds, jobDays),
+    hasGapAhead: today <= coverageEnds && addDays(coverageEnds, 1) < start,
+    ifMedicaid: longer.find(({ deadline }) => today <= deadline),
+  };
+}
+
+/** Whether no plan of the year can be chosen without a new life event. */
+export const isClosed = ({ status }: Calendar): boolean => status === 'closed' || status === 'year-over';
