@@ -16,6 +16,17 @@ const forFamily = ['FamilyPerGroup', 'Family'];
 const toGroupPart = (text: string): string => text.replace(/^.*\|\s*/, '');
 const toPersonPart = (text: string): string => text.replace(/\s*\|.*$/, '');
 
+/** In the files of state-based exchanges, each of these headers is above the other's cells. */
+const [drugFamily, drugSecondTier] = ['DEHBInnTier1FamilyMOOP', 'DEHBInnTier2IndividualMOOP'];
+
+/** Returns the column that has a header's amount. Only a family's has two parts, so a correct file is read as it is. */
+function locate(row: Row, column: string): string {
+  if (column !== drugFamily && column !== drugSecondTier) return column;
+  const isSwapped = row.text(drugSecondTier).includes('|') && !row.text(drugFamily).includes('|');
+  if (!isSwapped) return column;
+  return column === drugFamily ? drugSecondTier : drugFamily;
+}
+
 /** One deductible or maximum. An amount is undefined if it does not apply, or is unreadable. */
 interface Threshold {
   readonly individual: number | undefined;
@@ -92,7 +103,9 @@ class AmountColumns {
 
   /** Returns undefined if all columns are blank. */
   #find(toColumn: ToColumn, insurance: string, whom: readonly string[]): string | undefined {
-    const columns = this.#tiers.flatMap((tier) => whom.map((each) => toColumn(insurance, tier, each)));
+    const columns = this.#tiers.flatMap((tier) =>
+      whom.map((each) => locate(this.#row, toColumn(insurance, tier, each))),
+    );
     return (
       columns.find((column) => this.isStated(column)) ?? columns.find((column) => !this.#row.isBlank(column))
     );

@@ -18,6 +18,7 @@ import type { Row } from '../../sheets/row.ts';
 import type { ListedPlan } from '../layout.ts';
 import { addAll, readOwnAmounts, readTierAmounts } from './amounts.ts';
 import type { Caps } from './benefits.ts';
+import { readDentalShare, readMedicalShare } from './ehb-share.ts';
 import type { RatedPlan } from './premiums.ts';
 import { readName, readState, stateOfPlan } from './values.ts';
 
@@ -42,7 +43,7 @@ const otherTiers = [
 
 /** The documents that a row can supply. A stored plan loses any of these that its row no longer has. */
 export const documentNames = ['sbc', 'brochure', 'formulary'] as const;
-export const attributeNames = [
+const statedAttributes = [
   'source',
   'variant',
   'hiosPlanId',
@@ -58,6 +59,7 @@ export const attributeNames = [
   'formularyId',
   'actuarialValue',
 ] as const;
+export const attributeNames = [...statedAttributes, 'estimatedEhbShare'];
 
 const metalLevels = ['catastrophic', 'bronze', 'silver', 'gold', 'platinum', 'high', 'low', 'dental'];
 const readMetalLevel = (text: string) => (metalLevels.includes(toMetal(text)) ? text : undefined);
@@ -85,10 +87,11 @@ export function readPlan(row: Row, id: string): CmsPlan {
   // Assumes silver if the metal level is unknown, because the plan may then count toward the benchmark.
   const kind = findKind({ objectId: id, metalLevel: 'Silver', ...texts, attributes });
   const offeredTo = row.read('ChildOnlyOffering', (text) => offerings.get(squash(text)));
+  const ehb = kind.isDental ? readDentalShare(row, planYear) : readMedicalShare(row);
   const others = {
     texts,
     validTo,
-    attributes,
+    attributes: ehb.isEstimate ? { ...attributes, estimatedEhbShare: `${ehb.share}` } : attributes,
     otherTiers: otherTiers.map(([tier, part]) => ({ tier, ...readTierAmounts(row, part) })),
     documents: present({
       sbc: row.read('URLForSummaryofBenefitsCoverage', readAddress),
@@ -96,9 +99,7 @@ export function readPlan(row: Row, id: string): CmsPlan {
       formulary: row.read('FormularyURL', readAddress),
     } satisfies Record<(typeof documentNames)[number], unknown>),
     costs: present({
-      ehbShare: kind.isDental
-        ? readDentalShare(row, planYear)
-        : row.read('EHBPercentTotalPremium', readShare),
+      ehbShare: ehb.share,
       offeredTo: offeredTo === 'both' ? undefined : offeredTo,
       birthCost: readExample(row, 'SBCHavingaBaby'),
       diabetesCost: readExample(row, 'SBCHavingDiabetes'),
@@ -176,7 +177,7 @@ function readAttributes(row: Row, id: string): Record<string, string> {
     serviceAreaId: row.read('ServiceAreaId', readName),
     formularyId: row.read('FormularyId', readName),
     actuarialValue: readActuarialValue(row),
-  } satisfies Record<(typeof attributeNames)[number], unknown>);
+  } satisfies Record<(typeof statedAttributes)[number], unknown>);
 }
 
 /**
@@ -188,14 +189,6 @@ function readActuarialValue(row: Row): string | undefined {
     .map((column) => row.read(column, readName))
     .find((each) => each !== undefined);
   return text && ((readShare(text) ?? readShare(`${text}%`))?.toFixed(4) ?? text);
-}
-
-/** Before 2018, the column had dollars per month, which cannot be converted to a share of the premium. */
-function readDentalShare(row: Row, planYear = 0): number | undefined {
-  const column = 'EHBPediatricDentalApportionmentQuantity';
-  const text = row.text(column);
-  const isDollars = text.startsWith('$') || (planYear < 2018 && !text.endsWith('%'));
-  return isDollars ? undefined : row.read(column, readShare);
 }
 
 /** Adds up what a member pays in a coverage example. Returns undefined unless all parts are stated. */

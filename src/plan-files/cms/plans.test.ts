@@ -386,6 +386,24 @@ test('reads day-first dates and decimal commas', async () => {
   expect(saved).toEqual(await convert(toTable(plan), toTable(benefit)));
 });
 
+test.each([
+  ['swapped', '$2,000', '$1600 per person | $3200 per group'],
+  ['right', '$1600 per person | $3200 per group', '$2,000'],
+])('adds the drug maximums of a state-based exchange whose headers are %s', async (_, family, secondTier) => {
+  const maximums = {
+    TEHBInnTier1IndividualMOOP: '',
+    'MEHB INN TIER 1 INDIVIDUAL MOOP': '$5,000',
+    'MEHB INN TIER 1 FAMILY MOOP': '$5000 per person | $10000 per group',
+    'MEHB INN TIER 2 INDIVIDUAL MOOP': '$7,000',
+    'DEHB INN TIER 1 INDIVIDUAL MOOP': '$1,600',
+    'DEHB INN TIER 2 INDIVIDUAL MOOP': secondTier,
+    'DEHB INN TIER 1 FAMILY MOOP': family,
+  };
+  const { plans } = await convert(toTable({ ...plan, ...maximums }), toTable(benefit));
+  expect(plans[0].planCostShares).toMatchObject({ outOfPocketLimit: 6600, familyOutOfPocketLimit: 13_200 });
+  expect(JSON.stringify(plans[0])).toContain('"outOfPocketLimit":9000');
+});
+
 const dentalShare = (year: string, share: string) => ({
   BusinessYear: year,
   DentalOnlyPlan: 'Yes',
@@ -394,6 +412,8 @@ const dentalShare = (year: string, share: string) => ({
 test.each([
   [{ EHBPercentTotalPremium: '0.9631' }, 0.9631],
   [{ 'EHB PERCENT PREMIUM': '100%' }, 1],
+  [{ 'EHB PERCENT PREMIUM': '99.12%' }, 0.9912],
+  [{ EHBPercentTotalPremium: '0.9900' }, 0.99],
   [dentalShare('2026', '0.6'), 0.6],
   [dentalShare('2026', '$1.00'), undefined],
   [dentalShare('2015', '0.95'), undefined],

@@ -1,6 +1,7 @@
 /** Joins the Plan Attributes file with the files that belong to it. */
 
 import { equal, type JsonObject } from '../../json/value.ts';
+import { count } from '../../lib/count.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import { type BenefitDraft, makePlan, present } from '../../plan/document/make.ts';
 import { toObjectId } from '../../plan/id.ts';
@@ -44,6 +45,7 @@ export async function* readPlans(
   const premiums = files.premiums && (yield* CmsPremiums.read(files.premiums, states, gaps));
   if (files.benefits !== undefined) yield* addBenefits(files.benefits, states, byId, gaps);
   const plans = [...byId.values()].flat();
+  yield* noteEstimates(file, plans);
   const convert = (plan: OpenPlan) => toStatedPlan(plan, org, files, premiums, networks);
   for (const listing of listPlans(plans, org, premiums, convert)) yield { ...listing, isComplete };
   byId.clear();
@@ -77,6 +79,15 @@ async function* readAttributes(
     else years.push({ ...plan, place, benefits: [], cells: cells.splice(0) });
   });
   return { byId: plans, isComplete };
+}
+
+function* noteEstimates({ table }: CmsFile, plans: readonly OpenPlan[]): Generator<Item> {
+  const { length } = plans.filter(({ draft }) => draft?.attributes['estimatedEhbShare']);
+  if (length === 0) return;
+  yield {
+    kind: 'note',
+    text: `${table.file} cuts the EHB share of ${count(length, 'plan variant')} to a whole percent. Each is estimated as the middle of that percent, such as 99.5% for 99%, so tax credits may be off by a few dollars a month.`,
+  };
 }
 
 async function* addBenefits(file: CmsFile, states: States, plans: OpenPlans, gaps: Gaps): Reader<void> {

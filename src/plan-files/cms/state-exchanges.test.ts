@@ -9,8 +9,10 @@ async function read(market: ExchangeMarket, changes = {}, stored = undefined) {
   const archive = zipSync(Object.fromEntries(tables.map(([name, text]) => [name, Buffer.from(text)])));
   const files = await openFiles([new File([archive], 'a.zip')]);
   const items = await Array.fromAsync(files.read({ org: 'a', stored }));
+  const plans = items.flatMap(({ plan }) => (plan ? mergeStated(plan).plan : []));
   return {
-    premiums: items.flatMap(({ plan }) => (plan && mergeStated(plan).plan.premiums) ?? []),
+    plans,
+    premiums: plans.flatMap(({ premiums = [] }) => premiums),
     notes: items.filter(({ kind }) => kind === 'note').map(({ text }) => text),
     faults: items.filter(({ kind }) => kind === 'cell' || kind === 'gap'),
   };
@@ -73,4 +75,15 @@ test('so is one missing price column, even if there is no earlier market to comp
     'PlanId,BenefitName,IsCovered,Copay1,CoinsInnTier1,CoinsOutofNet\n11111NJ0010001-01,Acupuncture,Covered,$5,20%,50%';
   const { faults } = await read({ state: 'NJ', counties: ['34029'] }, { 'Benefits.csv': benefits });
   expect(faults[0].cell).toMatchObject({ row: 1, column: 'CopayInnTier1' });
+});
+
+test.each([
+  ['99%', 0.995],
+  ['0.98', 0.985],
+])('an EHB share of %s was cut off, and is estimated as %d', async (cell, ehbShare) => {
+  const market = { state: 'NJ', counties: ['34029'] };
+  const table = makeExchangeTables(market)['Plans.csv'].replace('100%', cell);
+  const { plans, notes } = await read(market, { 'Plans.csv': table });
+  expect(plans[0]).toMatchObject({ ehbShare, attributes: { estimatedEhbShare: `${ehbShare}` } });
+  expect(notes).toContainEqual(expect.stringContaining('cuts the EHB share of 1 plan variant to'));
 });

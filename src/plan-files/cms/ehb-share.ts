@@ -1,0 +1,27 @@
+/** Reads the share of a premium that pays for essential health benefits (EHB). */
+import { readShare } from '../../sheets/cells.ts';
+import type { Row } from '../../sheets/row.ts';
+
+interface EhbShare {
+  readonly share: number | undefined;
+  readonly isEstimate?: true;
+}
+
+/**
+ * For state-based exchanges, whose column has its own name, CMS cuts off the decimals: `99%` is anything from 99.00% to
+ * 99.99%. The middle is at most half a point from the truth.
+ */
+export function readMedicalShare(row: Row): EhbShare {
+  const share = row.read('EHBPercentTotalPremium', readShare);
+  const percent = Math.round(100 * (share ?? 0));
+  const isCut = row.has('EHB Percent Premium') && share === percent / 100 && percent > 0 && percent < 100;
+  return isCut ? { share: (percent + 0.5) / 100, isEstimate: true } : { share };
+}
+
+/** Before 2018, the column had dollars per month, which cannot be converted to a share of the premium. */
+export function readDentalShare(row: Row, planYear = 0): EhbShare {
+  const column = 'EHBPediatricDentalApportionmentQuantity';
+  const text = row.text(column);
+  const isDollars = text.startsWith('$') || (planYear < 2018 && !text.endsWith('%'));
+  return { share: isDollars ? undefined : row.read(column, readShare) };
+}
