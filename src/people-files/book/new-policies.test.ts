@@ -126,3 +126,15 @@ test('a column of next year’s plans enrolls nobody, and its note says what wou
   const given = [{ header: '2027 Plan', meaning: 'renewal plan' }];
   expect(summarize(await readBook(new File([lines.join('\n')], 'b.csv'), 2027, { given }))).toEqual([[a, b]]);
 });
+
+test('the agency’s phone number gives nobody a stranger’s policy, but a client’s own outlasts a new name', async () => {
+  const { clients } = await read(
+    'Client,Age,ZIP,Income,Plan,Plan Year,Phone',
+    `Al Ash,40,77004,30000,${a},2026,713-555-0100`,
+    `Al Birch,40,77004,31000,${a},2026,713-555-0100`,
+    `Di Cedar,50,77004,32000,${a},2026,713-555-0199`,
+    `Al Birch,40,77004,31000,${b},2027,713-555-0100`,
+    `Di Elm,50,77004,32000,${b},2027,713-555-0199`,
+  );
+  expect(clients.map(({ newPolicy }) => newPolicy?.planId)).toEqual([undefined, b, b]);
+});

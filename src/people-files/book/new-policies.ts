@@ -1,14 +1,12 @@
 /** Finds who already has a policy for the year to renew for. */
 import { groupBy } from '../../lib/group-by.ts';
-import { toPlain } from '../census/corrections.ts';
 import { findDeparture } from '../census/eligibility.ts';
-import { splitName } from '../census/names.ts';
 import { readStatus } from '../census/values.ts';
 import type { NewPolicy } from './client.ts';
-import { listPhones } from './differences.ts';
 import { listCells, readDates, readTerm } from './policy-cells.ts';
+import { indexPolicies, isSamePerson, listCovered } from './policy-index.ts';
 import { findStatedNetPremium } from './stated.ts';
-import type { Listed, Policies, Policy } from './tax-households.ts';
+import { findSharedPhones, type Policies, type Policy } from './tax-households.ts';
 
 /**
  * Returns the households with their new policies. Whoever has only a new policy is a client, too, without a current plan.
@@ -20,21 +18,16 @@ export function addNewPolicies(
   arriving: readonly Policy[],
   planYear: number,
 ): Policies[] {
-  const index = new Map<string, Set<Policy>>();
-  const remember = (policy: Policy) => {
-    for (const key of listKeys(policy)) index.set(key, (index.get(key) ?? new Set<Policy>()).add(policy));
-  };
-  for (const policy of current.flat()) remember(policy);
+  // Each year counts by itself, because a client may have a new last name.
+  const sharedPhones = new Set([...findSharedPhones(current.flat()), ...findSharedPhones(arriving)]);
+  const index = indexPolicies(current.flat(), sharedPhones);
   const added: Policy[] = [];
   const found = arriving.map((policy) => readNewPolicy(policy, planYear)).sort(byPrecedence);
   const pairs = found.flatMap((each) => {
     const { policy } = each;
-    const candidates = new Set(listKeys(policy).flatMap((key) => [...(index.get(key) ?? [])]));
-    const alike = [...candidates].filter((other) => haveSameHolder(policy, other));
-    // A client may have a new phone number, but the number tells namesakes apart.
-    const owners = alike.length > 1 ? alike.filter((other) => !haveOtherPhones(policy, other)) : alike;
+    const owners = index.findSameClient(policy);
     if (owners.length > 0) return owners.map((owner) => ({ ...each, owner }));
-    remember(policy);
+    index.add(policy);
     added.push(policy);
     return { ...each, owner: policy };
   });
@@ -103,50 +96,4 @@ function withNewPolicy(policy: Policy, found: readonly Found[]): Policy {
   );
   const missingPeople = (isActive(first) && missing.length) || undefined;
   return { ...policy, client: { ...client, newPolicy: { ...first.newPolicy, missingPeople } } };
-}
-
-const listCovered = ({ people }: Policy): Listed[] =>
-  people.filter(({ person }) => person.needsCoverage !== false);
-
-const toBirth = ({ member }: Listed): string => member.birthDate ?? toPlain(member.name);
-
-function isSamePerson(one: Listed, other: Listed): boolean {
-  const names = [toPlain(one.member.name), toPlain(other.member.name)];
-  return (
-    toBirth(one) === toBirth(other) &&
-    Math.abs(one.person.age - other.person.age) <= 1 &&
-    (names.includes('') || names[0] === names[1])
-  );
-}
-
-/**
- * Two policies of one client share a person, and either an ID or two of the last name, the place, and the phone. An
- * application has a new ID each year, so another ID proves nothing. In doubt, nobody is taken to have enrolled.
- */
-function listKeys(policy: Policy): string[] {
-  const [row] = policy.rows;
-  const [last, place] = [splitName(row.name).last, policy.home.zipCode ?? policy.home.county];
-  const [phone] = listPhones(row);
-  const clues = [[row.key], [last, place], [last, phone], [place, phone]].filter((clue) =>
-    clue.every(Boolean),
-  );
-  return listCovered(policy).flatMap((person) =>
-    clues.map((clue) => JSON.stringify([toBirth(person), clue])),
-  );
-}
-
-/** Whether both have the same holder, or spouses have swapped that role. */
-function haveSameHolder(one: Policy, other: Policy): boolean {
-  const [own, others] = [listCovered(one), listCovered(other)];
-  const findHolder = ([holder]: readonly Listed[], people: readonly Listed[]) =>
-    holder === undefined ? -1 : people.findIndex((each) => isSamePerson(holder, each));
-  const positions = [findHolder(own, others), findHolder(others, own)];
-  if (positions.includes(0)) return true;
-  // A spouse's columns often have no name, so a stranger with the same date of birth could pass for them.
-  return positions.some((at) => at > 0) && !haveOtherPhones(one, other);
-}
-
-function haveOtherPhones(...policies: readonly [Policy, Policy]): boolean {
-  const [own = [], others = []] = policies.map(({ rows: [row] }) => listPhones(row));
-  return own.length > 0 && others.length > 0 && !own.some((phone) => others.includes(phone));
 }

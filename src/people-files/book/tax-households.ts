@@ -72,7 +72,7 @@ const toAddress = ({ rows: [row] }: Policy): string => toStreet(row);
 const toPhone = ({ rows: [row] }: Policy): string => listPhones(row)[0] ?? '';
 
 /** Returns the phone numbers that clients with different last names have, such as the agency's own. */
-function findSharedPhones(policies: readonly Policy[]): Set<string> {
+export function findSharedPhones(policies: readonly Policy[]): Set<string> {
   const byPhone = [...groupBy(policies, toPhone)];
   return new Set(byPhone.flatMap(([phone, all]) => (new Set(all.map(toLastName)).size > 1 ? phone : [])));
 }
