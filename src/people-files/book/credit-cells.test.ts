@@ -40,6 +40,19 @@ test.each([
   ['Citizenship,Spouse DOB', 'Refugee,2/2/1988', 'loses,keeps, in doubt'],
   ['ICHRA,Spouse DOB', 'Yes,2/2/1988', 'none,none'],
   ['ICHRA Indicator', 'No', 'keeps'],
+  ['ICHRA', 'Ineligible', 'keeps'],
+  ['ICHRA', '$0.00', 'keeps'],
+  ['ICHRA', 'Unknown', 'keeps, in doubt'],
+  ['ICHRA', 'Offered?', 'keeps, in doubt'],
+  ['ICHRA', '1/1/2027', 'keeps, in doubt'],
+  ['ICHRA,Allowance', 'Ask employer,350', 'keeps, in doubt'],
+  ['ICHRA Allowance', 'TBD', 'keeps, in doubt'],
+  ['Exchange', 'Enhanced Direct Enrollment', 'keeps'],
+  ['Exchange', 'Covered California', 'keeps'],
+  ['Exchange', 'Not specified', 'keeps, in doubt'],
+  ['Immigration Status', 'Non-immigrant student visa', 'loses'],
+  ['Immigration Status', 'Former refugee', 'keeps, in doubt'],
+  ['Immigration Status', 'Not DACA', 'keeps, in doubt'],
 ])('%s of %j: %s', async (header, cells, credit) => {
   expect(describeCredit(await read(header, cells))).toBe(credit);
 });
@@ -56,7 +69,11 @@ test.each([
   ['Off Exchange', 'N', undefined],
   ['On/Off Exchange', 'Off', true],
   ['On/Off Exchange', 'On', undefined],
-  ['Exchange', 'Covered California', undefined],
+  ['On/Off Exchange', 'No', undefined],
+  ['Exchange', 'Off-Marketplace', true],
+  ['Exchange', 'Enhanced Direct Enrollment', undefined],
+  ['Exchange', 'Not specified', undefined],
+  ['Exchange', 'Direct', undefined],
 ])('%s of %s: off the exchange is %p', async (header, cell, isOff) => {
   expect((await read(header, cell)).isOffExchange).toBe(isOff);
 });

@@ -1,10 +1,10 @@
 /** What a client's rows say about the tax credit: who can get it, where the plan was bought, and an ICHRA. */
 import { needsCoverage } from '../../plan/subsidy/applicants.ts';
-import { readYesNo } from '../../sheets/cells.ts';
 import type { CensusRow } from '../census/census-row.ts';
+import { readExchange, readIchraMark } from '../census/credit-values.ts';
 import { type Eligibility, readEligibility } from '../census/immigration.ts';
 import { toHeaderWords, toTopic } from '../census/vocabulary/phrases.ts';
-import type { Client } from './client.ts';
+import type { Ichra } from './client.ts';
 import { listCells } from './policy-cells.ts';
 import { readMonthly } from './stated.ts';
 import type { Listed } from './tax-households.ts';
@@ -39,15 +39,25 @@ export function readCredit(
   people: readonly (Listed & { readonly standing: CreditStanding | undefined })[],
 ) {
   const standings = people.filter(({ person }) => needsCoverage(person)).map(({ standing }) => standing);
-  const ichra = readIchra(rows);
+  const { ichra, unclear } = readIchra(rows);
+  const sides = rows.flatMap((row) => listCells(row, 'exchange'));
+  const isOffExchange = sides.some(saysOffExchange);
+  const unclearSide = isOffExchange ? undefined : sides.find((cell) => saysOffExchange(cell) === undefined);
+  const doubts = [
+    ...listDoubts(standings),
+    ...(unclearSide
+      ? [`${unclearSide.quoted}. Check that the plan is on the exchange, as these figures assume.`]
+      : []),
+    ...(unclear ? [`${unclear}. Check that they have no ICHRA, as these figures assume.`] : []),
+  ];
   const mark = ({ person, member, standing }: (typeof people)[number]): Listed => {
     const isRuledOut = needsCoverage(person) && (ichra !== undefined || getsNoCredit(standing));
     return { member, person: isRuledOut ? { ...person, isCreditEligible: false } : person };
   };
   return {
     people: people.map(mark),
-    doubts: ichra ? [] : listDoubts(standings),
-    ...(isOffExchange(rows) && { isOffExchange: true }),
+    doubts: ichra ? [] : doubts,
+    ...(isOffExchange && { isOffExchange }),
     // Declining an ICHRA brings no credit to someone who can't get one anyway.
     ...(ichra && !standings.some(getsNoCredit) && { ichra }),
     ...(!ichra && standings.includes('loses') && { losesCredit: true }),
@@ -64,30 +74,31 @@ function listDoubts(standings: readonly (CreditStanding | undefined)[]): string[
 
 const [on, off] = [toTopic('on'), toTopic('off, offexchange, non, not, outside, direct')];
 
-/** Any other text, such as the name of an exchange, means that the plan is on it. */
-function saysOffExchange({ header, text }: { header: string; text: string }): boolean {
-  const [answer, question] = [readYesNo(text), toHeaderWords(header)];
-  return answer === undefined ? off.isIn(text) : answer === (off.isIn(question) && !on.isIn(question));
+/** Returns undefined for an unknown value, and for a yes or no under a header such as `On/Off Exchange`. */
+function saysOffExchange({ header, text }: { header: string; text: string }): boolean | undefined {
+  const [value, question] = [readExchange(text), toHeaderWords(header)];
+  if (typeof value !== 'boolean') return value && value === 'off';
+  return on.isIn(question) && off.isIn(question) ? undefined : value === off.isIn(question);
 }
 
-const isOffExchange = (rows: readonly CensusRow[]): boolean =>
-  rows.some((row) => listCells(row, 'exchange').some(saysOffExchange));
-
-const noIchra = toTopic('no, non, not, none, declin*, waiv*, opt/opted out, inactive, ended, terminated');
-
-function readIchra(rows: readonly CensusRow[]): Client['ichra'] {
-  const marks = rows.flatMap((row) => listCells(row, 'ichra'));
-  const amounts = rows.flatMap((row) =>
-    [...listCells(row, 'allowance'), ...listCells(row, 'ichra')]
-      // In a file without a column for an ICHRA, a plain `Allowance` may be for something else.
-      .filter(
-        ({ header, text }) => (marks.length > 0 || /hra/i.test(header)) && readYesNo(text) === undefined,
-      )
-      .flatMap(({ header, text }) => readMonthly(row, text, header) || []),
-  );
-  const isMarked = ({ text }: { text: string }) =>
-    readYesNo(text) ?? (/\p{L}/u.test(text) ? !noIchra.isIn(text) : /[1-9]/.test(text));
-  if (marks.length > 0 ? !marks.some(isMarked) : amounts.length === 0) return undefined;
+/** Returns the ICHRA if a cell says yes or has an allowance, and otherwise a cell that leaves it open. */
+function readIchra(rows: readonly CensusRow[]): { ichra?: Ichra; unclear?: string | undefined } {
+  const read = (meaning: string) =>
+    rows.flatMap((row) =>
+      listCells(row, meaning).map((cell) => {
+        const mark = readIchraMark(cell.text);
+        const amount = mark === undefined ? readMonthly(row, cell.text, cell.header) : undefined;
+        return { ...cell, amount, hasIchra: amount === undefined ? mark : amount > 0 };
+      }),
+    );
+  const marks = read('ichra');
+  const isStated = marks.some(({ hasIchra }) => hasIchra !== undefined);
+  // Unless the row says whether there is an ICHRA, a plain `Allowance` may be for something else.
+  const cells = [...marks, ...read('allowance').filter(({ header }) => isStated || /hra/i.test(header))];
+  const deciding = isStated ? marks : cells;
+  if (!deciding.some(({ hasIchra }) => hasIchra))
+    return { unclear: deciding.find(({ hasIchra }) => hasIchra === undefined)?.quoted };
+  const amounts = cells.flatMap(({ amount }) => amount || []);
   // Several rows may each have their own part, or repeat the total.
-  return amounts.length === 1 ? { allowance: amounts[0] } : {};
+  return { ichra: amounts.length === 1 ? { allowance: amounts[0] } : {} };
 }

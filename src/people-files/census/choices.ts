@@ -1,6 +1,7 @@
 /** The columns whose cells are one of a few choices. */
 import { readYesNo } from '../../sheets/cells.ts';
 import { toBase } from './columns.ts';
+import { readExchange, readIchraMark } from './credit-values.ts';
 import { eligibilities, readEligibility } from './immigration.ts';
 import {
   readCoverage,
@@ -46,6 +47,8 @@ const choicesByColumn: Readonly<Record<string, ReturnType<typeof toChoices> | un
   active: toChoices(readYesNo, ['Yes', 'No']),
   inactive: toChoices(readYesNo, ['Yes', 'No']),
   creditEligibility: toChoices(readEligibility, eligibilities),
+  exchange: toChoices(readExchange, ['On exchange', 'Off exchange', 'Yes', 'No']),
+  ichra: toChoices(readIchraMark, ['Yes', 'No']),
   payType: units,
   payFrequency: units,
 };

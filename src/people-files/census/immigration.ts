@@ -35,15 +35,26 @@ const statuses = [
 const country = /^(?:u\.? ?s\.?(?: ?a\.?)?|united states(?: of america)?|american)$/i;
 /** `Green card pending` is no green card. */
 const doubts = toTopic('no, not, non, pending, applied, applying, applicant, application, expired, denied');
-/** Cubans and Haitians who were paroled or seek asylum are usually entrants. */
-const entrants = toTopic('cuba*, haiti*');
 const credits = toTopic('aptc, ptc, subsidy, credit');
 
+/**
+ * What may stand next to a status that rules out the credit. Any other word may undo it: a former refugee may have a
+ * green card, and a Cuban parolee is usually an entrant.
+ */
+const qualifiers =
+  toTopic(`status, holder, recipient, seeker, applicant, application, pending, granted, approved,
+  humanitarian, political, politico, student, work, worker, tourist, [non] immigrant, victim, of, with, ead, permit,
+  yes, spouse, child, dependent, e/f/h/j/k/l/m/o/r/t/u/tn, {n}`);
+
 function readStatus(text: string): Eligibility {
-  const found = statuses.filter(([, topic]) => topic.isIn(text)).map(([eligibility]) => eligibility);
-  const [only = country.test(text) ? 'Eligible' : 'Unclear', other] = found;
-  const isDoubtful = only === 'Eligible' ? doubts.isIn(text) : entrants.isIn(text);
-  return other === undefined && !isDoubtful ? only : 'Unclear';
+  const [found, other] = statuses.filter(([, topic]) => topic.isIn(text));
+  if (found === undefined) return country.test(text) ? 'Eligible' : 'Unclear';
+  const [eligibility, topic] = found;
+  const isDoubtful =
+    eligibility === 'Eligible'
+      ? doubts.isIn(text)
+      : text.includes('?') || qualifiers.removeFrom(topic.removeFrom(text)) !== '';
+  return other === undefined && !isDoubtful ? eligibility : 'Unclear';
 }
 
 export const readEligibility = (text: string): Eligibility | undefined =>

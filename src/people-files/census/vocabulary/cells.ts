@@ -60,6 +60,31 @@ export const statuses = [
   ],
 ] as const;
 
+/** Where a plan was bought. Direct enrollment is a way into the Marketplace, so `Direct` alone says neither. */
+export const exchangeSides = [
+  [
+    'on',
+    `on [ex], [on] [the] exchange/marketplace/hix, ffm, ffe, sbm [fp], sbe [fp], healthcare gov, hc gov, healthsherpa,
+    federal/state [based] [exchange/marketplace], federally facilitated exchange/marketplace,
+    ede, enhanced/classic direct enrollment`,
+  ],
+  [
+    'off',
+    `off [ex/market], off/non/outside [the] exchange/marketplace/hix [plan/policy/only/direct],
+    not on [the] exchange/marketplace, direct to/with/from [the] carrier/insurer, carrier direct`,
+  ],
+] as const;
+
+/** Whether a client has an ICHRA. */
+export const ichraMarks = [
+  [true, '[has] ichra, active, enrolled, accepted, offered, member, participant, participating'],
+  [
+    false,
+    `none, no/non/not ichra, ineligible, not eligible/offered/enrolled/participating, declin*, waiv*, opt/opted out,
+    inactive, ended, terminated`,
+  ],
+] as const;
+
 /** A `certain` word has no other meaning. A `possible` one only counts beside it. */
 export const maritalStatuses = [
   ['certain', 'm, married, unmarried, divorced, widow/widowed/widower'],
