@@ -297,8 +297,14 @@ test('the workbook has the broker’s notes', async () => {
   expect(renewals.beginning.flat().map(textOf)).toContain('Done. Quiere Oro');
 });
 
-test('in the next plan year, nobody is done', async () => {
+test('the next plan year is offered once it has plans, and then nobody is done', async () => {
   await browser.context.clock.setFixedTime(new Date(2027, 9, 20, 12));
+  await page.reload();
+  await expectShown('In 2027');
+  await page.waitForLoadState('networkidle');
+  expect(await page.getByRole('button', { name: 'Start 2028' }).count()).toBe(0);
+  const next = JSON.stringify(plans.filter(({ planYear }) => planYear === 2027)).replaceAll('2027', '2028');
+  await publish(folder, [...plans, ...JSON.parse(next)], [declare(2026), declare(2027)]);
   await page.reload();
   await press('Start 2028');
   await expectShown('In 2028', 'Age 53');

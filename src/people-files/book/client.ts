@@ -11,6 +11,10 @@ export type Household = Pick<
 /** A medical policy for the year to renew for. */
 export interface NewPolicy {
   readonly isCanceled: boolean;
+  /** Whether it is an automatic renewal or the client's own choice; undefined if the file does not say. */
+  readonly isAutomatic?: boolean | undefined;
+  /** Whether its status says that a premium is due, which is usually the first. */
+  readonly isUnpaid?: boolean | undefined;
   /** The plan's ID at its insurer or, if the file has none, its name. */
   readonly planId: string;
   readonly planName?: string | undefined;

@@ -6,7 +6,8 @@ import type { Client, Household, NewPolicy } from './client.ts';
 
 type Refusal = { readonly refusal: string };
 type PreviousPlan = NonNullable<Quote['previousPlans']>[number];
-type Wanted = Pick<Client, 'planId' | 'insurer'>;
+type Wanted = Pick<NewPolicy, 'planId' | 'insurer'>;
+type Named = Pick<PreviousPlan, 'planName' | 'issuer'>;
 
 const maxNamed = 5;
 
@@ -113,7 +114,7 @@ const commonWords = new Set(
 );
 
 /** `BCBS` is `Blue Cross and Blue Shield of Texas`, and a brand such as `Ambetter` may be only in the plan's name. */
-function isFrom({ issuer, planName }: PreviousPlan, insurer: string): boolean {
+function isFrom({ issuer, planName }: Named, insurer: string): boolean {
   const distinct = (text?: string) => toWords(text).filter((word) => !commonWords.has(word));
   const [[first], words] = [distinct(insurer), distinct(issuer)];
   if (first === undefined || issuer === undefined) return true;
@@ -122,7 +123,10 @@ function isFrom({ issuer, planName }: PreviousPlan, insurer: string): boolean {
   return isShort || words.join('').startsWith(first) || [...words, toWords(planName)[0]].includes(first);
 }
 
-function findByName(plans: readonly PreviousPlan[], { planId, insurer = '' }: Wanted): PreviousPlan[] {
+/** Whether a file without the plan's ID means this one. */
+export const namesPlan = (wanted: Wanted, plan: Named): boolean => findByName([plan], wanted).length > 0;
+
+function findByName<Plan extends Named>(plans: readonly Plan[], { planId, insurer = '' }: Wanted): Plan[] {
   const words = toWords(planId);
   const offered = plans.filter((plan) => isFrom(plan, insurer));
   const named = offered.filter(({ planName }) => words.length > 0 && `${toWords(planName)}` === `${words}`);

@@ -2,6 +2,7 @@ import { expect, test } from 'bun:test';
 import { askRenewal, limits, plan, toTestId } from '../../plan/renewal/renewal.fixture.ts';
 import { describeClient, findGroup, listAllGroups, listGroups } from './groups.ts';
 import { renewBook } from './renew-book.ts';
+import { listNotes, listWarnings } from './report.ts';
 
 const planId = toTestId('A1');
 const previousPlans = [{ objectId: `example.com:${planId}:2026`, metalLevel: 'Silver' }];
@@ -110,9 +111,13 @@ test('an enrolled client has the new plan and the file’s premium, and no quote
 });
 
 test.each([
-  [[plan('B1', 500)], [{}], 'Deadline: December 31.'],
-  [cheaper(400), [{}], 'Deadline: January 15.'],
-  [cheaper(400), [{}, { client: { coverageEnds: '2026-12-30' } }], 'First deadline: December 30.'],
+  [[plan('B1', 500)], [{}], 'Deadline: December 31, for coverage from January 1.'],
+  [cheaper(400), [{}], 'Deadline: January 15, for coverage from February 1.'],
+  [
+    cheaper(400),
+    [{}, { client: { coverageEnds: '2026-12-30' } }],
+    'First deadline: December 30, for coverage from January 1.',
+  ],
   [
     calm,
     [{ people: [{ age: 65 }], client: { members: [{ birthDate: '1961-12-10' }] } }],
@@ -184,4 +189,85 @@ test('after a cancellation, a client who qualifies for Medicaid is not sent to a
   const client = { newPolicy: { ...newPolicy, isCanceled: true } };
   const [row] = await renewAll(calm, [{ people: [{ age: 40, program: 'medicaid' }], client }]);
   expect(describeClient(row, '2026-11-27').text).toStartWith('Apply for Medicaid.');
+});
+
+const on = (day) => ({ now: new Date(`${day}T12:00`) });
+const renewed = (policy) => ({ client: { newPolicy: { isCanceled: false, planId, ...policy } } });
+const intoB1 = { rows: [{ from: planId, to: toTestId('B1') }] };
+
+test.each([
+  ['the successor', 'large-saving', cheaper(400), renewed()],
+  ['the successor, by its name', 'large-saving', cheaper(400), renewed({ planId: 'A1' })],
+  ['the successor, without a credit', 'credit-lost', calm, { ...renewed(), ...losing }],
+  [
+    'the successor at another insurer',
+    'insurer-leaving',
+    [plan('B1', 500)],
+    renewed({ planId: toTestId('B1') }),
+    intoB1,
+  ],
+  ['the successor, with little change', 'no-action', calm, renewed({ netPremium: 555 })],
+  ['the successor, at an unexplained price', 'needs-checking', calm, renewed({ netPremium: 1166 })],
+  ['the successor, but chosen', 'enrolled', cheaper(400), renewed({ isAutomatic: false })],
+  ['the successor, from February', 'enrolled', cheaper(400), renewed({ start: '2027-02-01' })],
+  ['the successor, on the last day', 'large-saving', cheaper(400), renewed(), on('2027-01-15')],
+  ['the successor, after the last day', 'enrolled', cheaper(400), renewed(), on('2027-01-16')],
+  ['the successor, before Medicare', 'turning-65', calm, { ...renewed(), ...older }, on('2027-01-16')],
+  [
+    'assigned by the exchange',
+    'insurer-leaving',
+    [plan('B1', 500)],
+    renewed({ ...newPolicy, isAutomatic: true }),
+  ],
+  ['chosen and unpaid', 'unpaid', calm, renewed({ ...newPolicy, isUnpaid: true })],
+  ['the successor, and unpaid', 'unpaid', calm, renewed({ isUnpaid: true })],
+])('a new policy that is %s belongs to %s', async (_, group, plans, client, options = {}) => {
+  const [row] = await renewAll(plans, [client], options);
+  expect(findGroup(row)).toBe(group);
+});
+
+test('an automatic renewal keeps its advice, and adds what the file says', async () => {
+  const [row] = await renewAll(cheaper(400), [renewed({ isUnpaid: true })]);
+  expect(describeClient(row, '2026-11-27')).toEqual({
+    title: 'Switching saves $160 a month.',
+    text: expect.stringMatching(
+      /^B1, \$400\..* Probably renewed automatically into A1\. A premium is unpaid/,
+    ),
+  });
+});
+
+test.each([
+  ['2027-01-16', cheaper(400), {}, 'no-action', ''],
+  ['2027-01-16', [plan('A1', 560), plan('B1', 500, limits(2000, 10_500))], {}, 'no-action', ''],
+  [
+    '2027-06-10',
+    cheaper(400),
+    { people: [{ age: 40, isTribalMember: true }] },
+    'large-saving',
+    'Deadline: June 30, for coverage from July 1.',
+  ],
+  [
+    '2027-01-20',
+    [plan('B1', 500)],
+    {},
+    'insurer-leaving',
+    'Deadline: January 31, for coverage from February 1.',
+  ],
+  [
+    '2027-03-02',
+    [plan('B1', 500)],
+    {},
+    'insurer-leaving',
+    'Choosing a Marketplace plan now takes a life event.',
+  ],
+])('on %s, only those who can still switch are urged to (%#)', async (day, plans, client, name, due) => {
+  expect(listGroups(await renewAll(plans, [client], on(day)))).toMatchObject([{ name, due }]);
+});
+
+test('a book says if its year has no plans, and if it cannot tell an automatic renewal', async () => {
+  const rows = await renewAll([], [{}, { client: { planId: '', newPolicy } }]);
+  const renewals = { book: { planYear: 2027, notes: [] }, rows };
+  expect(rows.map(findGroup)).toEqual(['needs-checking', 'enrolled']);
+  expect(listWarnings(renewals)).toContain('No 2027 plans are loaded for these clients yet.');
+  expect(listNotes(renewals).join()).toContain('1 enrolled client has no earlier policy');
 });

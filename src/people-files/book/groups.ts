@@ -1,6 +1,7 @@
 /** A book as a work list: each client in the most urgent group that fits, with what to tell them. */
 import { toMonthAndDay } from '../../lib/days.ts';
 import { groupBy } from '../../lib/group-by.ts';
+import { type Day, toYear } from '../../plan/enrollment/days.ts';
 import type { Conclusion } from '../../plan/renewal/conclusion.ts';
 import {
   describeConclusion,
@@ -11,9 +12,9 @@ import {
 import { losesPlan } from '../../plan/renewal/switching.ts';
 import { medicareAge } from '../../plan/subsidy/programs.ts';
 import { describeDeclining } from './decline-ichra.ts';
-import { describeCanceled, describeEnrolled } from './new-policy-words.ts';
-import type { Renewed } from './renew-book.ts';
-import { compareStated } from './stated.ts';
+import { describeAutoRenewed, describeCanceled, describeEnrolled } from './new-policy-words.ts';
+import { findActivePolicy, isTooLate, type Renewed } from './renew-book.ts';
+import { compareRenewed, compareStated } from './stated.ts';
 
 /** The most urgent first. */
 export const groups = {
@@ -22,11 +23,12 @@ export const groups = {
   'turning-65': { title: 'Turning 65', text: 'The tax credit usually ends when Medicare can start.' },
   'credit-lost': { title: 'Credit lost', text: 'Check their income and eligibility first.' },
   'plan-ending': { title: 'Plan ending', text: 'No plan follows theirs.' },
+  unpaid: { title: 'Premium unpaid', text: 'A new policy starts only once its first premium is paid.' },
   'needs-checking': { title: 'Needs checking', text: 'Something is missing or in doubt.' },
   'large-saving': { title: 'Large saving', text: `Switching saves $${largeAmount} a month or more.` },
   'large-change': {
     title: 'Large change',
-    text: 'Switching saves little or has a catch, but they should hear from you.',
+    text: 'They should hear from you, even if they keep their plans.',
   },
   'no-plan': { title: 'No plan yet', text: 'They have no plan to renew.' },
   'no-action': { title: 'No action', text: 'Their plans renew with little change.' },
@@ -39,7 +41,7 @@ export const needsCall = (name: GroupName): boolean => name !== 'no-action' && n
 
 export interface Group extends Lines {
   readonly name: GroupName;
-  /** Such as `Deadline: December 31.`; empty if there is none. */
+  /** Such as `Deadline: December 31, for coverage from January 1.`; empty if there is none. */
   readonly due: string;
   readonly rows: readonly Renewed[];
 }
@@ -50,18 +52,46 @@ const toSaving = ({ saving, option }: Conclusion): number =>
     ? Number.MAX_SAFE_INTEGER
     : (saving?.amount ?? 0) / (saving?.kind === 'total' ? (option?.item.months ?? 12) : 1);
 
+/** Says where the export states another premium or credit for today than the calculated one. */
+export const listContradictions = ({ client, quote }: Renewed): string[] =>
+  quote?.renewal ? compareStated(client.stated, quote.renewal.previous) : [];
+
+/** The same for an automatic renewal. Without an income, the calculated premium is only the full price. */
+export const listRenewalContradictions = ({ autoRenewed, request, quote }: Renewed): string[] =>
+  quote?.renewal && request?.income !== undefined
+    ? compareRenewed(autoRenewed?.netPremium, quote.renewal)
+    : [];
+
 /** Returns why the file may have been misread for a client who was quoted all the same. */
-export const listDoubts = ({ client, quote }: Renewed): string[] => [
-  ...(client.remarks ?? []),
-  ...(quote?.renewal ? compareStated(client.stated, quote.renewal.previous) : []),
+export const listDoubts = (row: Renewed): string[] => [
+  ...(row.client.remarks ?? []),
+  ...listContradictions(row),
+  ...listRenewalContradictions(row),
 ];
 
 export function findGroup(row: Renewed): GroupName {
-  const { quote, request, conclusion, enrolled, canceled, declining } = row;
-  if (enrolled !== undefined) return enrolled.missingPeople ? 'needs-checking' : 'enrolled';
+  const name = row.enrolled ? 'enrolled' : findAdviceGroup(row);
+  const policy = findActivePolicy(row);
+  if (needsCall(name) || policy === undefined) return name;
+  if (policy.isUnpaid) return 'unpaid';
+  return policy.missingPeople ? 'needs-checking' : name;
+}
+
+/** The insurer decides when a premium is due, so that call has no known deadline. */
+export function findCallDeadline(row: Renewed): Day | undefined {
+  const name = findGroup(row);
+  return needsCall(name) && name !== 'unpaid' ? row.deadline : undefined;
+}
+
+/** Returns the first day of a plan that is chosen by the call's deadline. */
+export const findCallStart = (row: Renewed): Day | undefined =>
+  row.conclusion?.isAllMedicare ? undefined : findCallDeadline(row) && row.calendar?.start;
+
+function findAdviceGroup(row: Renewed): GroupName {
+  const { quote, request, conclusion, canceled, declining } = row;
   if (canceled !== undefined) return 'canceled';
   if (quote === undefined) return 'needs-checking';
-  if (conclusion === undefined) return 'no-plan';
+  if (conclusion === undefined) return row.autoRenewed ? 'needs-checking' : 'no-plan';
   const { kind, increase, changes } = conclusion;
   if (kind === 'program')
     return conclusion.lostCredit
@@ -76,12 +106,13 @@ export function findGroup(row: Renewed): GroupName {
   if (kind === 'credit-lost') return 'credit-lost';
   if (kind === 'plan-ends') return 'plan-ending';
   if (kind === 'unknown') return 'needs-checking';
-  if (toSaving(conclusion) >= largeAmount) return 'large-saving';
+  if (toSaving(conclusion) >= largeAmount && !isTooLate(row)) return 'large-saving';
   if (increase === undefined || request?.income === undefined || declining || listDoubts(row).length > 0)
     return 'needs-checking';
   const { yearlySaving = 0, item } = conclusion.cheaper?.option ?? {};
-  const hasTradeOff = yearlySaving >= largeAmount * (item?.months ?? 12);
-  return increase >= largeAmount || changes.length > 0 || hasTradeOff ? 'large-change' : 'no-action';
+  const hasTradeOff = !isTooLate(row) && yearlySaving >= largeAmount * (item?.months ?? 12);
+  const hasNews = changes.length > 0 || conclusion.saving?.kind === 'drug';
+  return increase >= largeAmount || hasNews || hasTradeOff ? 'large-change' : 'no-action';
 }
 
 /** Returns the groups of the clients who have yet to enroll. */
@@ -101,19 +132,29 @@ export function listAllGroups(rows: readonly Renewed[]): Group[] {
     const own = byName.get(name)?.toSorted((a, b) => toStake(b) - toStake(a) || a.client.row - b.client.row);
     if (own === undefined) return [];
     const due = needsCall(name) ? describeDue(own) : '';
-    return { name, due, ...groups[name], ...(name === 'insurer-leaving' && nameInsurer(own)), rows: own };
+    return { name, due, ...groups[name], ...(name === 'insurer-leaving' && describeLeaving(own)), rows: own };
   });
 }
 
+const nameDay = (day: Day): string => toMonthAndDay(new Date(day), 'en');
+
 function describeDue(rows: readonly Renewed[]): string {
-  const [first, other] = [...new Set(rows.flatMap(({ deadline }) => deadline ?? []))].sort();
-  if (first === undefined) return '';
-  return `${other === undefined ? 'Deadline' : 'First deadline'}: ${toMonthAndDay(new Date(first), 'en')}.`;
+  const [first, other] = [...new Set(rows.flatMap((row) => findCallDeadline(row) ?? []))].sort();
+  if (first === undefined)
+    return rows.every(isTooLate) ? 'Choosing a Marketplace plan now takes a life event.' : '';
+  const [start, ...otherStarts] = new Set(
+    rows.filter(({ deadline }) => deadline === first).map(findCallStart),
+  );
+  const buys = start !== undefined && otherStarts.length === 0 ? `, for coverage from ${nameDay(start)}` : '';
+  const isForAll = other === undefined && !rows.some(isTooLate);
+  return `${isForAll ? 'Deadline' : 'First deadline'}: ${nameDay(first)}${buys}.`;
 }
 
-function nameInsurer(rows: readonly Renewed[]) {
+function describeLeaving(rows: readonly Renewed[]): Pick<Lines, 'text'> {
   const [issuer, ...others] = new Set(rows.map(({ quote }) => quote?.renewal?.previous.issuer));
-  return issuer !== undefined && others.length === 0 && { text: `${issuer}’s plans end December 31.` };
+  const whose = issuer !== undefined && others.length === 0 ? `${issuer}’s` : 'Their';
+  const hasLeft = rows.some(({ calendar }) => calendar && toYear(calendar.today) >= toYear(calendar.start));
+  return { text: `${whose} plans ${hasLeft ? 'ended' : 'end'} December 31.` };
 }
 
 /**
@@ -122,9 +163,10 @@ function nameInsurer(rows: readonly Renewed[]) {
  * @param today such as `2026-11-27`
  */
 export function describeClient(row: Renewed, today: string): Lines {
-  const { enrolled, canceled } = row;
+  const { enrolled, autoRenewed, canceled } = row;
   if (enrolled !== undefined) return describeEnrolled(enrolled);
   const advice = describeAdvice(row, today);
+  if (autoRenewed) return { ...advice, text: `${advice.text} ${describeAutoRenewed(autoRenewed)}`.trim() };
   return canceled ? { title: describeCanceled(canceled), text: `${advice.title} ${advice.text}` } : advice;
 }
 
@@ -151,7 +193,11 @@ function describeAdvice(row: Renewed, today: string): Lines {
     if (item === undefined) return { title: 'No plan to start with.', text: 'Open their quote to see why.' };
     const isKnown = subsidy === undefined || subsidy.credit !== undefined;
     return addCaveats({
-      title: 'Choose a plan.',
+      title: isTooLate(row)
+        ? 'Enrolling takes a life event.'
+        : row.autoRenewed
+          ? 'Compare plans.'
+          : 'Choose a plan.',
       text: `${namePlan(item, isKnown ? item.netPremium : undefined)}.`,
     });
   }

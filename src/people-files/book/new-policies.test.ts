@@ -36,6 +36,21 @@ test.each([
   ['the only row, and canceled', [`${al},${b},1/1/2027,Cancelled`], [['', 'canceled']]],
   ['after one that ended', [`${al},${a},1/1/2026,Terminated`, `${al},${b},1/1/2027,Active`], [['', b]]],
   [
+    'after one that ended with its year',
+    [`${al},${a},1/1/2026,Inactive,12/31/2026`, `${al},${b},1/1/2027,Active`],
+    [[a, b]],
+  ],
+  [
+    'after a canceled one',
+    [`${al},${a},1/1/2026,Cancelled,12/31/2026`, `${al},${a},1/1/2027,Active`],
+    [['', a]],
+  ],
+  [
+    'canceled after a whole year',
+    [`${al},${a},1/1/2026,Inactive,12/31/2026`, `${al},${a},1/1/2027,Cancelled`],
+    [[a, 'canceled']],
+  ],
+  [
     'held by the spouse',
     [`${current},,,,2/2/1988`, `Bea Ash,2/2/1988,77004,50000,${b},1/1/2027,Active,,,,6/1/1986`],
     [[a, b]],
@@ -107,7 +122,11 @@ test('a spouse who has enrolled in another plan still shares the credit', async 
 });
 
 test.each([
-  ['Active,Gold Saver,$46', { isCanceled: false, planId: 'Gold Saver', netPremium: 46 }, 0],
+  [
+    'Active,Gold Saver,$46',
+    { isCanceled: false, isAutomatic: false, planId: 'Gold Saver', netPremium: 46 },
+    0,
+  ],
   ['Passive,Gold Saver,$46', undefined, 1],
   ['Active,,', undefined, 0],
 ])('a renewal in the current policy’s row: %s', async (cells, newPolicy, remarks) => {
@@ -137,4 +156,45 @@ test('the agency’s phone number gives nobody a stranger’s policy, but a clie
     `Di Elm,50,77004,32000,${b},2027,713-555-0199`,
   );
   expect(clients.map(({ newPolicy }) => newPolicy?.planId)).toEqual([undefined, b, b]);
+});
+
+test.each([
+  ['PendingEffectuation', 46, true],
+  ['Unpaid binder', '', true],
+  ['Active - binder due', 46, true],
+  ['PendingEffectuation', 0, undefined],
+  ['Effectuated', 46, undefined],
+])('a new policy that is %s at a premium of %j: unpaid is %p', async (status, premium, isUnpaid) => {
+  const { clients } = await read(header, current, `${al},${b},1/1/2027,${status},,,${premium}`);
+  expect(clients[0].newPolicy.isUnpaid).toBe(isUnpaid);
+});
+
+test.each([
+  ['Renewal Type', '', 'Passive', true],
+  ['Renewal Type', '', 'Active', false],
+  ['Renewal Type', 'Active', '', undefined],
+  ['On Exchange', 'No', 'Yes', false],
+])('%s of %j and then %j: an automatic renewal is %p', async (column, before, after, isAutomatic) => {
+  const { clients } = await read(
+    `Client,DOB,ZIP,Income,Plan,Plan Year,${column}`,
+    `${al},${a},2026,${before}`,
+    `${al},${a},2027,${after}`,
+  );
+  expect(clients[0].newPolicy.isAutomatic).toBe(isAutomatic);
+});
+
+test('a former client, whose plan is canceled in both years, is left out and listed', async () => {
+  const book = await read(header, `${al},${a},1/1/2026,Cancelled`, `${al},${a},1/1/2027,Cancelled`);
+  expect([book.clients, book.leftOut.map(({ row }) => row)]).toEqual([[], [2, 3]]);
+});
+
+test('a name and a place that a crowd shares identify nobody', async () => {
+  const toRow = (id, age, plan, year) => `${id},Al Ash,${age},77004,${30_000 + id},${plan},${year}`;
+  const crowd = Array.from({ length: 21 }, (_, at) => toRow(at + 1, 30 + at, a, 2026));
+  const { clients } = await read(
+    'Family ID,Client,Age,ZIP,Income,Plan,Plan Year',
+    ...crowd,
+    toRow(2, 31, b, 2027),
+  );
+  expect(clients.filter(({ newPolicy }) => newPolicy).map(({ id }) => id)).toEqual(['2']);
 });

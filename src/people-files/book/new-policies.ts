@@ -2,22 +2,28 @@
 import { groupBy } from '../../lib/group-by.ts';
 import { findDeparture } from '../census/eligibility.ts';
 import { readStatus } from '../census/values.ts';
+import { unpaidStatuses } from '../census/vocabulary/cells.ts';
+import { isOneOf, toTopic } from '../census/vocabulary/phrases.ts';
 import type { NewPolicy } from './client.ts';
-import { listCells, readDates, readTerm } from './policy-cells.ts';
+import { endsWithYear, listCells, readDates, readTerm } from './policy-cells.ts';
 import { indexPolicies, isSamePerson, listCovered } from './policy-index.ts';
+import { readIsAutomatic } from './renewal-cells.ts';
 import { findStatedNetPremium } from './stated.ts';
 import { findSharedPhones, type Policies, type Policy } from './tax-households.ts';
 
 /**
- * Returns the households with their new policies. Whoever has only a new policy is a client, too, without a current plan.
+ * Returns the households with their new policies. Whoever has only a new policy is a client, too, unless
+ * the same plan is canceled in both years: that is a former client, who has lost no coverage.
  *
  * @param arriving the policies for `planYear`
+ * @param ended those of the year before that are no longer active
  */
 export function addNewPolicies(
   current: readonly Policies[],
   arriving: readonly Policy[],
+  ended: readonly Policy[],
   planYear: number,
-): Policies[] {
+): { households: Policies[]; former: Policy[] } {
   // Each year counts by itself, because a client may have a new last name.
   const sharedPhones = new Set([...findSharedPhones(current.flat()), ...findSharedPhones(arriving)]);
   const index = indexPolicies(current.flat(), sharedPhones);
@@ -33,14 +39,29 @@ export function addNewPolicies(
   });
   const byOwner = groupBy(pairs, ({ owner }) => owner);
   const update = (policy: Policy) => withNewPolicy(policy, byOwner.get(policy) ?? []);
-  const withoutPlan = ({ client, ...policy }: Policy): Policy => ({
-    ...policy,
-    client: { ...client, planId: '', insurer: '', stated: [] },
-  });
-  return [
-    ...current.map(([first, ...others]): Policies => [update(first), ...others.map(update)]),
-    ...added.map((policy): Policies => [withoutPlan(update(policy))]),
-  ];
+  const households = current.map(([first, ...others]): Policies => [update(first), ...others.map(update)]);
+  const former: Policy[] = [];
+  const endedIndex = indexPolicies(ended, sharedPhones);
+  for (const policy of added.map(update)) {
+    const earlier = endedIndex.findSameClient(policy);
+    if (earlier.some((each) => isCanceledTwice(each, policy))) former.push(policy);
+    else households.push([withExpiredPlan(policy, earlier, planYear)]);
+  }
+  return { households, former };
+}
+
+/** Unlike a terminated policy, a canceled one never took effect (45 CFR 155.430(e)). */
+const neverBegan = ({ rows: [row] }: Policy): boolean =>
+  listCells(row, 'status').some(({ text }) => /^cancel/i.test(text));
+
+const isCanceledTwice = (earlier: Policy, { client: { newPolicy } }: Policy): boolean =>
+  neverBegan(earlier) && newPolicy?.isCanceled === true && newPolicy.planId === earlier.client.planId;
+
+/** From January, an export may call last year's policy inactive. If it ran through December, it is the one to renew. */
+function withExpiredPlan(policy: Policy, earlier: readonly Policy[], planYear: number): Policy {
+  const expired = earlier.find((each) => endsWithYear(each.rows[0], planYear - 1) && !neverBegan(each));
+  const { planId = '', insurer = '', stated = [] } = expired?.client ?? {};
+  return { ...policy, client: { ...policy.client, planId, insurer, stated } };
 }
 
 interface Found {
@@ -57,6 +78,10 @@ const byPrecedence = (a: Found, b: Found): number =>
   Number(isActive(b)) - Number(isActive(a)) ||
   (b.newPolicy.start ?? '').localeCompare(a.newPolicy.start ?? '');
 
+const [isUnpaidStatus, unpaid] = [isOneOf(unpaidStatuses), toTopic(`unpaid, ${unpaidStatuses}`)];
+/** Such as `PendingEffectuation` or `Active - binder due`. */
+const saysUnpaid = ({ text }: { text: string }): boolean => isUnpaidStatus(text) || unpaid.isIn(text);
+
 function readNewPolicy(policy: Policy, planYear: number): Found {
   const { client, rows } = policy;
   const [row] = rows;
@@ -68,16 +93,18 @@ function readNewPolicy(policy: Policy, planYear: number): Found {
     ({ day }) => day.length === 10 && day <= lastUncovered,
   );
   const isCanceled = hasEnded || findDeparture(row) !== undefined;
-  const unclear = rows
-    .flatMap((each) => listCells(each, 'status'))
-    .find(({ text }) => (readStatus(text) ?? 'left') === 'left');
+  const statuses = rows.flatMap((each) => listCells(each, 'status'));
+  const netPremium = findStatedNetPremium(client.stated);
+  const unclear = statuses.find(({ text }) => (readStatus(text) ?? 'left') === 'left');
   const newPolicy = {
     isCanceled,
+    isAutomatic: readIsAutomatic(row),
+    isUnpaid: (!isCanceled && netPremium !== 0 && statuses.some(saysUnpaid)) || undefined,
     planId: client.planId,
     planName: listCells(row, 'planName')[0]?.text,
     insurer: client.insurer || undefined,
     start: isDay ? start : undefined,
-    netPremium: findStatedNetPremium(client.stated),
+    netPremium,
   };
   return { policy, newPolicy, doubt: isCanceled ? undefined : unclear?.quoted };
 }
@@ -95,5 +122,8 @@ function withNewPolicy(policy: Policy, found: readonly Found[]): Policy {
     (person) => !enrolled.some((other) => isSamePerson(person, other)),
   );
   const missingPeople = (isActive(first) && missing.length) || undefined;
-  return { ...policy, client: { ...client, newPolicy: { ...first.newPolicy, missingPeople } } };
+  // No renewal moves a plan onto the exchange.
+  const hasMoved = client.isOffExchange && !first.policy.client.isOffExchange;
+  const newPolicy = { ...first.newPolicy, missingPeople, ...(hasMoved && { isAutomatic: false }) };
+  return { ...policy, client: { ...client, newPolicy } };
 }

@@ -12,19 +12,30 @@ function namePolicy({ planName, planId, insurer = '' }: NewPolicy): string {
   return name.toLowerCase().includes(brand) ? name : `${name} from ${insurer}`;
 }
 
+/** Returns what is left to do about an active policy. */
+function listLooseEnds({ isUnpaid, missingPeople }: NewPolicy): string[] {
+  return [
+    isUnpaid && 'A premium is unpaid: they must pay it to be covered.',
+    missingPeople &&
+      `${count(missingPeople, 'person on the current plan is', 'people on the current plan are')} not on the new one.`,
+  ].flatMap((text) => text || []);
+}
+
+export function describeAutoRenewed(policy: NewPolicy): string {
+  const renewed = policy.isAutomatic ? 'Renewed' : 'Probably renewed';
+  return [`${renewed} automatically into ${namePolicy(policy)}.`, ...listLooseEnds(policy)].join(' ');
+}
+
 export function describeEnrolled(policy: NewPolicy): Lines {
-  const { start, netPremium, missingPeople } = policy;
+  const { start, netPremium } = policy;
   const terms = [
     netPremium !== undefined && `${toDollars(netPremium)} a month`,
     start !== undefined && `from ${toLongDay(start)}`,
   ].filter(Boolean);
   const gap = start !== undefined && !start.endsWith('-01-01') && 'Check their coverage until then.';
-  const missing =
-    missingPeople &&
-    `${count(missingPeople, 'person on the current plan is', 'people on the current plan are')} not on it.`;
   return {
     title: `Enrolled in ${namePolicy(policy)}.`,
-    text: [terms.length > 0 && `${terms.join(', ').replace(/^f/, 'F')}.`, gap, missing]
+    text: [terms.length > 0 && `${terms.join(', ').replace(/^f/, 'F')}.`, gap, ...listLooseEnds(policy)]
       .filter(Boolean)
       .join(' '),
   };

@@ -59,6 +59,9 @@ export const readDates = (row: CensusRow, meaning: string, currentYear: number) 
     return { day, quoted, value: Number(day.slice(0, 4)), isYear: /^(?:PY ?)?20\d\d$/i.test(text) };
   });
 
+export const endsWithYear = (row: CensusRow, year: number): boolean =>
+  readDates(row, 'endDate', year).some(({ day }) => day === `${year}-12-31`);
+
 /** An insurer keeps the first effective date for as long as a policy is renewed, so an early one proves nothing. */
 export function readTerm(row: CensusRow, currentYear: number): Term {
   const cells = readDates(row, 'planYear', currentYear).sort((a, b) => b.day.localeCompare(a.day));

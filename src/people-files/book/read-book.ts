@@ -72,20 +72,24 @@ export async function readBook(
   if (Math.max(families.length, newFamilies.length) > maxClients)
     stop(`${file} has more than 10,000 clients. Split it into several files.`);
 
+  const ended: Family[] = [];
   const staying = families.filter((family) => {
     const { row } = family;
     const reason = findDeparture(row);
     if (reason === undefined || checkRemaining(family, reason)) return true;
     leftOut.push({ row: row.place.row, name: row.name, reason });
+    if (newFamilies.length > 0) ended.push(family);
     return false;
   });
-  const households = joinHouseholds(
-    addNewPolicies(
-      staying.map((family) => readPolicies(family, current.remarks)),
-      newFamilies.flatMap((family) => readPolicies(family, next.remarks)),
-      planYear,
-    ),
+  const renewing = addNewPolicies(
+    staying.map((family) => readPolicies(family, current.remarks)),
+    newFamilies.flatMap((family) => readPolicies(family, next.remarks)),
+    ended.flatMap((family) => readPolicies(family, current.remarks)),
+    planYear,
   );
+  for (const { client } of renewing.former)
+    leftOut.push({ row: client.row, name: client.name, reason: 'the plan is canceled in both years' });
+  const households = joinHouseholds(renewing.households);
   for (const policies of households) checkCoveredCount(policies);
   const placed = new Set([...families, ...newFamilies].flatMap(listRows));
   const strays = [...current.sheets, ...next.sheets].flat().filter((row) => !placed.has(row));

@@ -2,18 +2,19 @@
 
 import { findToday } from '../../lib/days.ts';
 import { inGroups } from '../../lib/groups.ts';
-import { addDays, findCoverageStart } from '../../plan/enrollment/coverage-start.ts';
-import type { Day } from '../../plan/enrollment/periods.ts';
+import { type Calendar, isClosed } from '../../plan/enrollment/calendar.ts';
+import { addDays, type Day } from '../../plan/enrollment/days.ts';
+import { findQuoteCalendar } from '../../plan/enrollment/quote-calendar.ts';
 import { parseObjectId, splitVariant, toObjectId, toShownId } from '../../plan/id.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import { type Conclusion, conclude, isFromCurrentServer } from '../../plan/renewal/conclusion.ts';
-import { findSwitching, findSwitchStart, losesPlan } from '../../plan/renewal/switching.ts';
 import { isCreditEligible } from '../../plan/subsidy/applicants.ts';
 import type { Quote, QuoteRequest } from '../../plan/types.ts';
+import { isSuccessor, mayBeAutomatic } from './auto-renewal.ts';
 import type { NewPolicy } from './client.ts';
 import { type Declining, quoteDeclining } from './decline-ichra.ts';
 import { createNameFinder, createPlanFinder } from './find-plan.ts';
-import type { Book, Client } from './read-book.ts';
+import type { Book, Client, Household } from './read-book.ts';
 import { preferStated } from './stated.ts';
 
 /** Answers `POST /v1/quotes`, with the reason if the request is invalid. It throws if no client can be quoted. */
@@ -28,10 +29,14 @@ export interface Renewed {
   readonly quote?: Quote;
   /** There is one for each renewal. */
   readonly conclusion?: Conclusion;
-  /** The last day to act, if it is known and has not passed. */
+  /** There is one for each quote, whose prices are for its start. */
+  readonly calendar?: Calendar;
+  /** The last day to act: the calendar's, or Medicare's for those who move there. */
   readonly deadline?: Day | undefined;
-  /** An active policy for the new year, with its plan's name. Such a client is not quoted. */
+  /** An active policy for the new year, with its plan's name. Such a client has no quote. */
   readonly enrolled?: NewPolicy;
+  /** An active policy that only continues the current one, while the client can still act on the advice. */
+  readonly autoRenewed?: NewPolicy;
   /** A policy for the new year that was canceled, with its plan's name. */
   readonly canceled?: NewPolicy;
   readonly declining?: Declining | undefined;
@@ -57,6 +62,7 @@ export async function renewBook(
   now = new Date(),
 ): Promise<Renewals> {
   const { file, planYear, clients } = book;
+  const today = findToday(now);
   const findPlan = createPlanFinder(planYear, ask);
   const addPlanName = createNameFinder(planYear, ask);
   const statesByPlace = new Map<string, string>();
@@ -64,39 +70,39 @@ export async function renewBook(
   async function renewUnlessEnrolled(client: Client): Promise<Renewed> {
     if (client.newPolicy === undefined) return renew(client);
     const policy = await addPlanName(client.household, client.newPolicy);
-    return policy.isCanceled
-      ? { ...(await renew(client)), canceled: policy }
-      : { client, problems: [], enrolled: policy };
+    if (policy.isCanceled) return { ...(await renew(client)), canceled: policy };
+    const enrolled = { client, problems: [], enrolled: policy };
+    if (!mayBeAutomatic(policy, client)) return enrolled;
+    const row = await renew(client);
+    const isAutomatic = policy.isAutomatic ?? isSuccessor(policy, client, row.quote?.renewal);
+    return isAutomatic && canStillAct(row) ? { ...row, autoRenewed: policy } : enrolled;
   }
 
-  /** The start depends on the state and on whether the plan ends. Only a quote tells those, so a few clients take two. */
+  /** The start depends on the state and on the current plan. Only a quote tells those, so a few clients take two. */
   async function renew(client: Client): Promise<Renewed> {
+    const { household, problems, coverageEnds } = client;
+    if (household === undefined) return { client, problems };
     const place = toPlace(client);
-    const findStart = (state: string, isPlanLost: boolean) => {
-      const { reason, earliest } = findCoverageStart(state, now, client.coverageEnds);
-      return reason === 'losing-coverage' && earliest.startsWith(`${planYear}-`)
-        ? earliest
-        : findSwitchStart(state, planYear, now, isPlanLost);
-    };
-    const likely = findStart(statesByPlace.get(place) ?? '', false);
-    const row = await renewFrom(client, likely);
-    const { quote } = row;
-    if (quote === undefined) return row;
-    statesByPlace.set(place, quote.state);
-    const isPlanLost = losesPlan(quote.renewal);
-    const start = findStart(quote.state, isPlanLost);
-    const renewed = start === likely ? row : await renewFrom(client, start);
+    const state = statesByPlace.get(place) ?? '';
+    const likely = findQuoteCalendar(today, household, { state, planYear }, { coverageEnds });
+    const first = await renewFrom(client, household, likely.start);
+    if (first.quote === undefined) return first;
+    statesByPlace.set(place, first.quote.state);
+    const calendar = findQuoteCalendar(today, household, first.quote, { coverageEnds });
+    const row = calendar.start === likely.start ? first : await renewFrom(client, household, calendar.start);
     return {
-      ...renewed,
-      deadline: findDeadline(renewed, now, isPlanLost),
-      declining: await quoteDeclining(renewed, ask),
+      ...row,
+      calendar,
+      deadline: row.conclusion?.isAllMedicare
+        ? findMedicareDeadline(row.conclusion, today)
+        : calendar.deadline,
+      declining: await quoteDeclining(row, ask),
     };
   }
 
-  async function renewFrom(client: Client, effectiveDate: string): Promise<Renewed> {
-    const { household, problems, row } = client;
+  async function renewFrom(client: Client, household: Household, effectiveDate: Day): Promise<Renewed> {
+    const { problems, row } = client;
     const fail = (reason?: string) => ({ client, problems: [`${file} row ${row}: ${reason}`] });
-    if (household === undefined) return { client, problems };
     if (client.planId === '') {
       const request: QuoteRequest = {
         ...household,
@@ -156,24 +162,18 @@ export async function renewBook(
   return { book, rows: rows.sort((a, b) => toRank(b) - toRank(a) || a.client.row - b.client.row) };
 }
 
-function findDeadline(
-  { client, quote, conclusion }: Renewed,
-  now: Date,
-  isPlanLost: boolean,
-): Day | undefined {
-  if (quote === undefined) return undefined;
-  if (conclusion?.isAllMedicare) {
-    // Medicare starts on time only for someone who signs up before that month.
-    const days = conclusion.medicare.flatMap(({ dates }) =>
-      dates ? [addDays(dates.start, -1), dates.signUpTo] : [],
-    );
-    return days.sort().find((day) => day >= findToday(now));
-  }
-  const { reason, deadline } = findCoverageStart(quote.state, now, client.coverageEnds);
-  return reason === 'losing-coverage'
-    ? deadline
-    : findSwitching(quote.state, quote.planYear, now, isPlanLost).deadline;
+/** Medicare starts on time only for someone who signs up before that month. */
+function findMedicareDeadline({ medicare }: Conclusion, today: Day): Day | undefined {
+  const days = medicare.flatMap(({ dates }) => (dates ? [addDays(dates.start, -1), dates.signUpTo] : []));
+  return days.sort().find((day) => day >= today);
 }
+
+/** Whether choosing a plan now takes a life event. */
+export const isTooLate = ({ calendar }: Renewed): boolean => calendar !== undefined && isClosed(calendar);
+
+/** Medicare, Medicaid, and CHIP don't depend on open enrollment. */
+const canStillAct = (row: Renewed): boolean =>
+  !isTooLate(row) || row.conclusion?.kind === 'program' || Boolean(row.conclusion?.medicare.length);
 
 const toPlace = ({ household }: Client) => household?.county ?? household?.zipCode ?? '';
 
@@ -188,8 +188,15 @@ function addVariant(objectId: string, variant: string | undefined): string {
   return parts && variant ? toObjectId(parts.org, `${parts.id}-${variant}`, parts.planYear) : objectId;
 }
 
+export const findActivePolicy = ({ enrolled, autoRenewed }: Renewed): NewPolicy | undefined =>
+  enrolled ?? autoRenewed;
+
+/** The new year's monthly premium after the credit: the file's, or else the successor's. */
+export const findNewPremium = (row: Renewed): number | undefined =>
+  findActivePolicy(row)?.netPremium ?? row.quote?.renewal?.netPremium;
+
 /** The change in the monthly premium after the credit; undefined if either year's is unknown. */
-export function findIncrease({ quote }: Renewed): number | undefined {
-  const [before, now] = [quote?.renewal?.previous.netPremium, quote?.renewal?.netPremium];
+export function findIncrease(row: Renewed): number | undefined {
+  const [before, now] = [row.quote?.renewal?.previous.netPremium, findNewPremium(row)];
   return before === undefined || now === undefined ? undefined : fromCents(toCents(now) - toCents(before));
 }

@@ -12,8 +12,16 @@ import { isCreditEligible } from '../../plan/subsidy/applicants.ts';
 import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../sheets/sheet.ts';
 import { describeLeftOut, listReadings } from '../census/review.ts';
 import { findHiosId } from '../census/values.ts';
-import { describeClient, findGroup, groups, listAllGroups, listDoubts, needsCall } from './groups.ts';
-import { findIncrease, type Renewals, type Renewed } from './renew-book.ts';
+import {
+  describeClient,
+  findCallDeadline,
+  findCallStart,
+  findGroup,
+  groups,
+  listAllGroups,
+  listDoubts,
+} from './groups.ts';
+import { findActivePolicy, findIncrease, findNewPremium, type Renewals, type Renewed } from './renew-book.ts';
 
 /** Less than this may have been meant for a month. */
 const lowIncome = 10_000;
@@ -95,6 +103,8 @@ export function describeRenewals({ rows, book }: Renewals): string {
   const countRows = (test: (row: Renewed) => unknown) => rows.filter(test).length;
   const parts = [
     [countRows(({ enrolled }) => enrolled), 'enrolled'],
+    [countRows(({ autoRenewed }) => autoRenewed), 'renewed automatically'],
+    [countRows(({ client }) => client.newPolicy?.isUnpaid), 'with an unpaid premium'],
     [countRows(({ canceled }) => canceled), 'with a canceled policy'],
     [countRows((row) => (findIncrease(row) ?? 0) > 0), 'with a higher premium'],
     [countRows(findLostCredit), 'with a lost tax credit'],
@@ -118,7 +128,11 @@ const listQuotes = (rows: readonly Renewed[]) => rows.flatMap(({ quote }) => quo
 export function listWarnings({ book, rows }: Renewals): string[] {
   const sources = new Map(listQuotes(rows).map(({ countyName, source }) => [countyName, source]));
   const differences = noteDifferences(sources).map(({ text }) => text);
-  return [warnIfYearIsOver(book.planYear, new Date()) ?? [], differences].flat();
+  const lacksYear =
+    sources.size > 0 &&
+    listQuotes(rows).every(({ assumptions }) => assumptions.some(({ code }) => code === 'no-plans'));
+  const missing = lacksYear ? `No ${book.planYear} plans are loaded for these clients yet.` : [];
+  return [warnIfYearIsOver(book.planYear, new Date()) ?? [], missing, differences].flat();
 }
 
 /** Names the states only if their plans differ in source. */
@@ -156,8 +170,19 @@ export function listNotes({ book, rows }: Renewals): string[] {
           'Some plans state no price for most care, so their expected costs and the savings against them are rough.',
         ]
       : []),
+    ...noteUnknownRenewals(rows),
     ...book.notes,
     ...new Set(shared.filter(Boolean)),
+  ];
+}
+
+function noteUnknownRenewals(rows: readonly Renewed[]): string[] {
+  const { length } = rows.filter(
+    ({ enrolled, client }) => enrolled && enrolled.isAutomatic === undefined && client.planId === '',
+  );
+  if (length === 0) return [];
+  return [
+    `${count(length, 'enrolled client has', 'enrolled clients have')} no earlier policy in the file, and may only have been renewed automatically. Export both years to find out.`,
   ];
 }
 
@@ -191,15 +216,16 @@ const listWorkColumns = (planYear: number, today: string): ItemColumn<Renewed>[]
   { title: 'Phone', value: ({ client }) => client.phone || undefined },
   toAdviceColumn(today),
   money('Monthly now', ({ conclusion }) => conclusion?.before),
-  money(`In ${planYear}`, ({ conclusion, enrolled, canceled }) =>
-    canceled ? undefined : (enrolled?.netPremium ?? conclusion?.now),
+  money(`In ${planYear}`, ({ conclusion, client, canceled }) =>
+    canceled ? undefined : (client.newPolicy?.netPremium ?? conclusion?.now),
   ),
   { title: 'Alternative', value: ({ conclusion }) => conclusion?.option?.item.planName },
   { title: 'Alternative ID', value: ({ conclusion }) => toId(conclusion?.option?.item.objectId) },
   money('Its premium', ({ conclusion }) => conclusion?.option?.premium),
   money('Monthly saving', ({ conclusion }) => conclusion?.option?.monthlySaving),
   money('Expected yearly saving', ({ conclusion }) => conclusion?.option?.yearlySaving),
-  { title: 'Deadline', value: (row) => (needsCall(findGroup(row)) ? row.deadline : undefined) },
+  { title: 'Deadline', value: findCallDeadline },
+  { title: 'For coverage from', value: findCallStart },
 ];
 
 function listColumns(planYear: number, today: string): ItemColumn<Renewed>[] {
@@ -210,10 +236,7 @@ function listColumns(planYear: number, today: string): ItemColumn<Renewed>[] {
   return [
     { title: 'Client', value: ({ client }) => client.name || undefined },
     money(`${planYear - 1} net premium`, ({ quote }) => quote?.renewal?.previous.netPremium),
-    money(
-      `${planYear} net premium`,
-      ({ quote, enrolled }) => enrolled?.netPremium ?? quote?.renewal?.netPremium,
-    ),
+    money(`${planYear} net premium`, findNewPremium),
     money('Increase', findIncrease),
     { title: 'Increase, %', format: 'percent', value: toShare },
     { title: 'Current plan', value: ({ quote }) => quote?.renewal?.previous.planName },
@@ -239,8 +262,8 @@ function listColumns(planYear: number, today: string): ItemColumn<Renewed>[] {
     { title: 'Your notes', value: ({ client }) => client.notes || undefined },
     groupColumn,
     toAdviceColumn(today),
-    { title: 'Enrolled in', value: ({ enrolled }) => enrolled?.planName },
-    { title: 'Enrolled plan ID', value: ({ enrolled }) => enrolled && findHiosId(enrolled.planId) },
+    { title: 'Enrolled in', value: (row) => findActivePolicy(row)?.planName },
+    { title: 'Enrolled plan ID', value: (row) => findHiosId(findActivePolicy(row)?.planId ?? '') },
   ];
 }
 

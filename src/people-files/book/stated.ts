@@ -1,5 +1,5 @@
 /** Compares the amounts that a file states with the calculated ones. A large difference shows that the file was misread. */
-import { toMoney } from '../../plan/care/cost-sharing.ts';
+import { toDollars, toMoney } from '../../plan/care/cost-sharing.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import type { Renewal } from '../../plan/types.ts';
 import { american } from '../../sheets/notation.ts';
@@ -103,4 +103,13 @@ export function preferStated(
     return { ...amounts, netPremium: undefined };
   const difference = fromCents(toCents(amounts.premium ?? 0) - toCents(amounts.credit ?? 0));
   return { ...previous, netPremium: Math.max(0, difference), ...own };
+}
+
+/** Returns a remark if the file's premium for an automatic renewal is far from the calculated one. */
+export function compareRenewed(stated: number | undefined, { premium, netPremium }: Renewal): string[] {
+  if (stated === undefined || premium === undefined || netPremium === undefined) return [];
+  if (Math.abs(stated - netPremium) <= toTolerance(premium)) return [];
+  return [
+    `The renewal costs ${toDollars(stated)} a month in the file, but ${toDollars(netPremium)} as calculated. Check the income and the tax credit in their application.`,
+  ];
 }

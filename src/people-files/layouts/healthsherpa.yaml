@@ -47,8 +47,7 @@ columns:
   other_{n}_applying: dependent {n} coverage
 values:
   policy_status:
-    # The client has enrolled, but the first premium or a document is still due.
-    PendingEffectuation: Active
+    # The client has enrolled, but a document is still due.
     PendingFollowups: Active
     PendingTermination: Terminated
 unused:

@@ -25,11 +25,6 @@ columns:
   Total_Premium: gross premium
   Member_Premium: net premium
   Member_Count: number covered
-values:
-  Status:
-    # The client has enrolled, but a premium is due.
-    Pending Payment: Active
-    Pending Binder: Active
 unused:
   - HIX_ID
   - Application_Date

@@ -26,12 +26,6 @@ columns:
   Renewal enrollment type: renewal enrollment type
   Renewal plan: renewal plan
   Renewal premium amount: renewal premium amount
-values:
-  Policy status:
-    # The client has enrolled, but a premium is due.
-    Grace period: Active
-    Delinquent: Active
-    Unpaid binder: Active
 unused:
   - Account creation status
   - Enrollment type

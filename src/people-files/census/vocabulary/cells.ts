@@ -47,6 +47,11 @@ export const waivers = 'w, waiv*, declin*';
 export const jobKinds = `ft, pt, full, part, full/part time*, regular*, permanent, salar*, hourly*, [non] exempt*,
   ee, employee*, single, married, divorced, widowed`;
 
+/** The client has enrolled, but a premium is due. */
+export const unpaidStatuses = `pending effectuation, pending/awaiting/unpaid [first/initial] binder/payment/premium,
+  pending/awaiting binder payment, [first/initial] binder/payment/premium due/pending/unpaid, binder not paid,
+  [in] grace period, delinquent, past due`;
+
 export const statuses = [
   ['waived', 'waiv*, declin*'],
   [
@@ -56,7 +61,8 @@ export const statuses = [
   ],
   [
     'active',
-    `a, active*, employed*, loa, [on] leave*, cobra*, eligible*, enroll*, effectuated*, current*, new*, ${jobKinds}`,
+    `a, active*, employed*, loa, [on] leave*, cobra*, eligible*, enroll*, effectuated*, current*, new*, ${jobKinds},
+    ${unpaidStatuses}`,
   ],
 ] as const;
 

@@ -220,7 +220,7 @@ export const meanings = {
     reads: 'each',
   },
   /** `Active` if the client has chosen the plan in the next column. */
-  renewalType: { label: 'renewal enrollment type', headers: '', for: book, reads: 'first' },
+  renewalType: { label: 'renewal enrollment type', headers: 'renewal type', for: book, reads: 'first' },
   renewalPlan: { label: 'renewal plan', headers: 'renewal plan name/id', for: book, reads: 'first' },
   /** After the tax credit. */
   renewalPremium: { label: 'renewal premium amount', headers: '', for: book, reads: 'first' },

@@ -1,6 +1,12 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { findToday } from '../../../lib/days.ts';
-import { describeClient, findGroup, type GroupName, needsCall } from '../../../people-files/book/groups.ts';
+import {
+  describeClient,
+  findGroup,
+  type GroupName,
+  listContradictions,
+  needsCall,
+} from '../../../people-files/book/groups.ts';
 import type { Renewed } from '../../../people-files/book/renew-book.ts';
 import { findStatedNetPremium } from '../../../people-files/book/stated.ts';
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
@@ -13,7 +19,7 @@ import { findContact, nameClient } from '../clients/household.ts';
 import type { OpenList } from '../clients/use-list.ts';
 import { keepScrollOverReload } from './scroll.ts';
 import type { Entry, WorkGroup } from './use-renewals.ts';
-import { findNumber, formatPhone, listContradictions } from './work.ts';
+import { findNumber, formatPhone } from './work.ts';
 
 const icons: Readonly<Record<GroupName, IconName>> = {
   canceled: 'warn',
@@ -21,6 +27,7 @@ const icons: Readonly<Record<GroupName, IconName>> = {
   'turning-65': 'calendar',
   'credit-lost': 'up',
   'plan-ending': 'warn',
+  unpaid: 'warn',
   'needs-checking': 'info',
   'large-saving': 'down',
   'large-change': 'up',
@@ -138,9 +145,10 @@ function describeThisYear({ client, conclusion }: Renewed): string {
   return premium === undefined ? 'Unknown' : toDollars(premium);
 }
 
-function describeNextYear({ conclusion, enrolled, canceled }: Renewed): string {
+function describeNextYear({ conclusion, enrolled, autoRenewed, canceled }: Renewed): string {
   if (enrolled !== undefined)
     return enrolled.netPremium === undefined ? 'Enrolled' : toDollars(enrolled.netPremium);
+  if (autoRenewed?.netPremium !== undefined) return toDollars(autoRenewed.netPremium);
   if (canceled !== undefined) return 'Canceled';
   if (conclusion === undefined) return '–';
   if (conclusion.isAllMedicare) return 'Medicare';

@@ -94,18 +94,21 @@ test('a client whose row is now for the new year stays in the list', async () =>
   expect(changed).toMatchObject([{ client: { listed: { newPolicy: { isCanceled: false } } } }]);
 });
 
-test('a cancellation reopens a client who was done, but only once, and an older copy does not undo that', async () => {
-  const header = 'Client,DOB,ZIP,Income,Plan,Plan Year,Status';
-  const update = async (list, status) => {
-    const book = await read([header, `Al Ash,6/1/1986,77004,40000,${a},2027,${status}`]);
-    return importBook(changeClient(list, 1, { doneFor: 2027 }), book, today).list;
-  };
-  const done = changeClient(await update(startList(now), 'Active'), 1, { doneFor: 2027 });
-  const canceled = await update(done, 'Cancelled');
-  const again = await update(canceled, 'Cancelled');
-  const lists = [canceled, again, addList(canceled, done), addList(done, canceled)];
-  expect(lists.map(({ clients }) => clients[0].doneFor)).toEqual([undefined, 2027, undefined, undefined]);
-});
+test.each(['Cancelled', 'Unpaid binder'])(
+  '%s reopens a client who was done, but only once, and an older copy does not undo that',
+  async (news) => {
+    const header = 'Client,DOB,ZIP,Income,Plan,Plan Year,Status';
+    const update = async (list, status) => {
+      const book = await read([header, `Al Ash,6/1/1986,77004,40000,${a},2027,${status}`]);
+      return importBook(changeClient(list, 1, { doneFor: 2027 }), book, today).list;
+    };
+    const done = changeClient(await update(startList(now), 'Active'), 1, { doneFor: 2027 });
+    const reopened = await update(done, news);
+    const again = await update(reopened, news);
+    const lists = [reopened, again, addList(reopened, done), addList(done, reopened)];
+    expect(lists.map(({ clients }) => clients[0].doneFor)).toEqual([undefined, 2027, undefined, undefined]);
+  },
+);
 
 test.each([
   [570, /from \$570 to \$560/],

@@ -1,6 +1,7 @@
 /** What a proposal tells a client first, in the language of the page. The amounts are those of the renewal's conclusion. */
 
 import { toLongDay } from '../../../lib/days.ts';
+import { listContradictions, listRenewalContradictions } from '../../../people-files/book/groups.ts';
 import type { Renewed } from '../../../people-files/book/renew-book.ts';
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import { splitName } from '../../../plan/plan-name.ts';
@@ -11,7 +12,6 @@ import { findQuoteSwitching, losesPlan, type Switching } from '../../../plan/ren
 import type { Quote, QuoteItem, QuoteRequest, Renewal } from '../../../plan/types.ts';
 import { say, type Text, t } from '../../messages/language.ts';
 import { describePremium, describeSaving, describeStaying, nameOption, ruleTexts } from '../../ui/advice.ts';
-import { listContradictions } from './work.ts';
 
 /** A client with a quote. */
 export interface Case {
@@ -45,7 +45,7 @@ export function toCase(row: Renewed, today: string): Case | undefined {
     today,
     coverageEnds: client.coverageEnds,
     isCanceled: canceled !== undefined,
-    isContradicted: listContradictions(row).length > 0,
+    isContradicted: [...listContradictions(row), ...listRenewalContradictions(row)].length > 0,
     hasIchra: client.ichra !== undefined && !quote.subsidy?.credit,
     declining,
   };

@@ -1,10 +1,11 @@
 import { useMemo, useState } from 'preact/hooks';
 import { count } from '../../../lib/count.ts';
 import { findToday } from '../../../lib/days.ts';
+import { findCallDeadline } from '../../../people-files/book/groups.ts';
 import type { Renewals } from '../../../people-files/book/renew-book.ts';
 import { listNotes, listWarnings, toRenewalSheets } from '../../../people-files/book/report.ts';
-import { findEnrollment } from '../../../plan/enrollment/enrollment.ts';
-import type { Day } from '../../../plan/enrollment/periods.ts';
+import { findCalendar } from '../../../plan/enrollment/calendar.ts';
+import { countDays, type Day } from '../../../plan/enrollment/days.ts';
 import type { Query } from '../../address/query.ts';
 import { toHref } from '../../navigation/location.ts';
 import { Band, type Headline } from '../../ui/band.tsx';
@@ -42,7 +43,7 @@ interface Props {
 }
 
 function describeDaysLeft(deadline: Day): string {
-  const days = Math.round((Date.parse(deadline) - Date.parse(findToday())) / 86_400_000);
+  const days = countDays(findToday(), deadline);
   return days === 0 ? 'That is today.' : `${count(days, 'day')} left.`;
 }
 
@@ -50,11 +51,11 @@ function describeDaysLeft(deadline: Day): string {
 function describeDeadlines({ book: { planYear }, entries }: Work, calls: readonly Entry[]): string {
   const states = [...new Set(entries.flatMap(({ row }) => row.quote?.state ?? []))];
   const [text = '', other] = new Set(states.map((state) => describeDeadline({ state, planYear })));
-  const enrollment = findEnrollment(states[0] ?? '', planYear, new Date());
-  const usual = other === undefined && enrollment.status === 'open' ? enrollment.deadline : undefined;
-  const deadlines = calls.flatMap(({ row }) => row.deadline ?? []).sort();
+  const calendar = findCalendar(findToday(), { state: states[0] ?? '', planYear });
+  const usual = other === undefined && calendar.status === 'open' ? calendar.deadline : undefined;
+  const deadlines = calls.flatMap(({ row }) => findCallDeadline(row) ?? []).sort();
   const [first] = deadlines;
-  if (first !== undefined && enrollment.status !== 'not-begun' && (usual === undefined || first < usual)) {
+  if (first !== undefined && calendar.status !== 'not-begun' && (usual === undefined || first < usual)) {
     const clients = count(deadlines.filter((day) => day === first).length, 'client');
     return `The first deadline is ${toDayName(first)}, for ${clients}. ${describeDaysLeft(first)}`;
   }
@@ -67,6 +68,7 @@ function conclude(work: Work): Headline {
   const waiting = calls.filter(({ isDone }) => !isDone);
   const [left, done] = [waiting.length, calls.length - waiting.length];
   const { length: enrolled = 0 } = work.groups.find(({ name }) => name === 'enrolled')?.entries ?? {};
+  const renewed = waiting.filter(({ row }) => row.autoRenewed).length;
   const progress =
     done > 0 &&
     `${done.toLocaleString('en-US')} of ${calls.length.toLocaleString('en-US')} ${done === 1 ? 'is' : 'are'} done.`;
@@ -74,6 +76,7 @@ function conclude(work: Work): Headline {
   return {
     title: left > 0 ? need : done > 0 ? 'All calls are done.' : 'No client needs a call.',
     text: [
+      renewed > 0 && `That includes ${count(renewed, 'automatic renewal')}.`,
       progress,
       enrolled > 0 && `${count(enrolled, 'client has', 'clients have')} enrolled.`,
       describeDeadlines(work, waiting),
@@ -123,7 +126,7 @@ export function WorkList(props: Props) {
             })}
       >
         <div class="row screen">
-          {work.value && chosen?.name !== 'enrolled' && (
+          {work.value && !chosen?.entries.every(({ row }) => row.enrolled) && (
             <Link class="button" to={{ client: 'all' }}>
               <Icon of="print" /> {chosen ? 'Print these proposals' : 'Print all proposals'}
             </Link>
@@ -167,7 +170,7 @@ export function WorkList(props: Props) {
           <StorageFault open={open} />
           <KeepQuestion open={open} />
           <EarlierClients open={open} />
-          <NewYear open={open} />
+          <NewYear open={open} planYear={importing.newYear} />
           <MissingClients open={open} />
           {importing.isOpen && <ImportForm of={importing} open={open} />}
           <p role="status">

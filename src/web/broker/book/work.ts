@@ -1,7 +1,5 @@
 /** Which clients a broker works on, and in which order. */
 import { needsCall } from '../../../people-files/book/groups.ts';
-import type { Renewed } from '../../../people-files/book/renew-book.ts';
-import { compareStated } from '../../../people-files/book/stated.ts';
 import { toWords } from '../../../plan/care/benefits.ts';
 import { findContact, nameClient } from '../clients/household.ts';
 import type { SavedClient } from '../clients/list.ts';
@@ -25,10 +23,6 @@ export const formatPhone = (phone: string): string =>
 /** Returns the one number to dial, without an extension or a second number; undefined if there is none. */
 export const findNumber = (phone: string): string | undefined =>
   /(?<![\d+])(?:\+?1[\s.-]*)?\(?\d{3}\)?[\s.-]*\d{3}[\s.-]*\d{4}(?!\d)|^\+[\d\s.-]{8,20}$/.exec(phone)?.[0];
-
-/** Says where the export states another premium or credit for today than the calculated one. */
-export const listContradictions = ({ client, quote }: Renewed): string[] =>
-  quote?.renewal === undefined ? [] : compareStated(client.stated, quote.renewal.previous);
 
 /** Returns the clients of one group, or without one all who need a call. */
 export function listCalls(groups: readonly WorkGroup[], chosen: string | null): Entry[] {

@@ -29,12 +29,16 @@ test('a newer export keeps the broker’s work, removes nobody, and says what di
   expect((await importRows(list, [pat, sam])).list.clients[1].isMissing).toBeUndefined();
 });
 
-test('a client whose row is now for the new year has enrolled, and keeps their notes', async () => {
+test('a client whose row is now for the new year keeps their current plan and their notes', async () => {
   const header = 'Client,DOB,Phone,ZIP,Income,Current plan,Effective date';
   const { list, missing, changed } = await importRows(worked, [`${pat},1/1/2027`, `${sam},1/1/2026`], header);
   expect([missing, changed.length, changed[0].facts.at(-1)]).toEqual([[], 1, 'policy for 2027']);
   const [client] = addList(worked, parseList(writeList(list), now)).clients;
-  expect(toClient(client, 2027)).toMatchObject({ notes: 'Call after 5', newPolicy: { planId: plan } });
+  expect(toClient(client, 2027)).toMatchObject({
+    notes: 'Call after 5',
+    planId: plan,
+    newPolicy: { planId: plan },
+  });
 });
 
 test('the same export changes nothing, even with clients who have no name', async () => {

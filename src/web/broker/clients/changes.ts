@@ -100,14 +100,21 @@ function updateList(
   };
 }
 
-/** A done mark no longer counts once an export shows a cancellation that came after it. */
-const findDoneFor = (
-  { doneFor, listed: seen }: SavedClient,
-  listed: Listed | undefined,
-): number | undefined =>
-  listed?.newPolicy?.isCanceled && !seen?.newPolicy?.isCanceled ? undefined : doneFor;
+/** A done mark no longer counts once a later export shows a cancellation or an unpaid premium. */
+function findDoneFor({ doneFor, listed: seen }: SavedClient, listed: Listed | undefined): number | undefined {
+  const isNews = (fact: 'isCanceled' | 'isUnpaid') => listed?.newPolicy?.[fact] && !seen?.newPolicy?.[fact];
+  return isNews('isCanceled') || isNews('isUnpaid') ? undefined : doneFor;
+}
 
-/** Takes in an export. It removes nobody, and keeps the broker's work. Only a canceled policy reopens a client. */
+/** Some exports replace a client's row with the new year's. Only the earlier plan shows whether that is its successor. */
+function keepCurrentPlan(listed: Listed, seen: Listed | undefined): Listed {
+  if (listed.planId !== '' || listed.newPolicy === undefined || seen?.planYear !== listed.planYear)
+    return listed;
+  const { planId, insurer = '', stated = [] } = seen;
+  return { ...listed, planId, insurer, stated };
+}
+
+/** Takes in an export. It removes nobody, and keeps the broker's work. */
 export function importBook(list: ClientList, book: Book, today: string): Update {
   const arriving = book.clients.map((client) => ({
     key: 0,
@@ -119,7 +126,10 @@ export function importBook(list: ClientList, book: Book, today: string): Update 
   const clients = list.clients.map((client) => (client.listed ? { ...client, isMissing: true } : client));
   const start = { ...list, planYear: book.planYear, importedOn: today, remarks, clients };
   const update = updateList(start, arriving, (old, found) => {
-    const listed = found.listed && { ...found.listed, revision: (old.listed?.revision ?? 0) + 1 };
+    const listed = found.listed && {
+      ...keepCurrentPlan(found.listed, old.listed),
+      revision: (old.listed?.revision ?? 0) + 1,
+    };
     const client = { ...old, name: found.name, listed, saved: rebase(old, listed), isMissing: undefined };
     return { client: { ...client, doneFor: findDoneFor(old, listed) } };
   });

@@ -1,6 +1,6 @@
 /** Converts between the clients of a book, which are quoted, and those of the list, which are stored. */
 import type { Book, Client, Household } from '../../../people-files/book/read-book.ts';
-import { findShoppingYear } from '../../../plan/enrollment/enrollment.ts';
+import { findShoppingYear } from '../../../plan/enrollment/days.ts';
 import { parseObjectId } from '../../../plan/id.ts';
 import { hasHousehold, parseQuery, type Query, toQuery } from '../../address/query.ts';
 import { toHouseholdRequest } from '../../address/request.ts';

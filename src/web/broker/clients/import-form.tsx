@@ -5,7 +5,6 @@ import exampleText from '../../../../examples/clients.csv' with { type: 'text' }
 import { count } from '../../../lib/count.ts';
 import { findToday } from '../../../lib/days.ts';
 import type { Book } from '../../../people-files/book/read-book.ts';
-import { findShoppingYear } from '../../../plan/enrollment/enrollment.ts';
 import { toReason, useLoaded } from '../../api.ts';
 import { Field } from '../../ui/field.tsx';
 import { Long } from '../../ui/long.tsx';
@@ -17,6 +16,7 @@ import { type Difference, importBook, importCopy, type Update } from './changes.
 import { nameClient } from './household.ts';
 import { type ClientList, readCopy } from './list.ts';
 import type { OpenList } from './use-list.ts';
+import { useNewYear } from './use-new-year.ts';
 
 const example = new File([exampleText], 'example-clients.csv', { type: 'text/csv' });
 const [minYear, maxYear] = [2000, 2999];
@@ -30,7 +30,7 @@ interface Pending {
 }
 
 interface State {
-  readonly year: string;
+  readonly year?: string;
   readonly source?: Source | undefined;
   readonly copy?: Pending | undefined;
   /** Whether the form is shown above a list. */
@@ -48,9 +48,9 @@ const describeRead = ({ file, clients, leftOut }: Book): string =>
   `${count(clients.length, 'client')} read from ${file}.${leftOut.length > 0 ? ` ${leftOut.length} left out, for the reasons below the list.` : ''}`;
 
 export function useImport(open: OpenList) {
-  const start = { year: `${Math.max(open.list.planYear, findShoppingYear(new Date()))}` };
-  const [state, setState] = useState<State>(start);
-  const { year, source, taken } = state;
+  const newYear = useNewYear(open.list);
+  const [state, setState] = useState<State>({});
+  const { year = `${newYear ?? open.list.planYear}`, source, taken } = state;
   const planYear = Number(year);
   const isYear = Number.isInteger(planYear) && planYear >= minYear && planYear <= maxYear;
   const change = (changes: Partial<State>) =>
@@ -79,7 +79,7 @@ export function useImport(open: OpenList) {
   }, [pending]);
   const choose = async (file: File) => {
     const nothing = { source: undefined, copy: undefined };
-    if (!/\.json$/i.test(file.name)) return change({ ...nothing, source: toSource(file) });
+    if (!/\.json$/i.test(file.name)) return change({ ...nothing, year, source: toSource(file) });
     try {
       const other = await readCopy(file, new Date());
       const summary = `${count(other.clients.length, 'client')} added from ${file.name}.`;
@@ -91,7 +91,7 @@ export function useImport(open: OpenList) {
       return change({ ...nothing, error: `${file.name} was not loaded. ${toReason(error)}` });
     }
   };
-  return { ...state, read, pending, change, take, choose, reset: () => setState(start) };
+  return { ...state, year, newYear, read, pending, change, take, choose, reset: () => setState({}) };
 }
 
 interface Props {

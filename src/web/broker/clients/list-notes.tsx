@@ -1,6 +1,5 @@
 /** What a broker must know or decide about the list itself. */
 import { count } from '../../../lib/count.ts';
-import { findShoppingYear } from '../../../plan/enrollment/enrollment.ts';
 import { parseQuery } from '../../address/query.ts';
 import { toHref } from '../../navigation/location.ts';
 import { Long } from '../../ui/long.tsx';
@@ -56,9 +55,8 @@ export function KeepQuestion({ open }: Props) {
   );
 }
 
-export function NewYear({ open }: Props) {
-  const planYear = findShoppingYear(new Date());
-  if (planYear <= open.list.planYear) return null;
+export function NewYear({ open, planYear }: Props & { readonly planYear: number | undefined }) {
+  if (planYear === undefined) return null;
   return (
     <Note
       text={`This list is for ${open.list.planYear}. In a new year, everyone is older, nobody is done, and a new export must say which plans they have.`}

@@ -4,7 +4,7 @@ import type { Ichra, NewPolicy } from '../../../people-files/book/client.ts';
 import type { Member } from '../../../people-files/book/contact.ts';
 import type { Client } from '../../../people-files/book/read-book.ts';
 import type { Stated } from '../../../people-files/book/stated.ts';
-import { findShoppingYear } from '../../../plan/enrollment/enrollment.ts';
+import { findShoppingYear } from '../../../plan/enrollment/days.ts';
 import { toId } from './id.ts';
 import { type Topic, topicNames } from './merge.ts';
 
@@ -148,6 +148,8 @@ export const readListed = fields<Listed>({
   newPolicy: optional(
     fields<NewPolicy>({
       isCanceled: flag,
+      isAutomatic: optional(flag),
+      isUnpaid: optional(flag),
       planId: text,
       planName: optional(text),
       insurer: optional(text),
