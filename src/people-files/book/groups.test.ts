@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { askRenewal, limits, plan, toTestId } from '../../plan/renewal/renewal.fixture.ts';
 import { describeClient, findGroup, listAllGroups, listGroups } from './groups.ts';
-import { renewBook } from './renew-book.ts';
+import { findIncrease, renewBook } from './renew-book.ts';
 import { listNotes, listWarnings } from './report.ts';
 
 const planId = toTestId('A1');
@@ -270,4 +270,10 @@ test('a book says if its year has no plans, and if it cannot tell an automatic r
   expect(rows.map(findGroup)).toEqual(['needs-checking', 'enrolled']);
   expect(listWarnings(renewals)).toContain('No 2027 plans are loaded for these clients yet.');
   expect(listNotes(renewals).join()).toContain('1 enrolled client has no earlier policy');
+});
+
+test('an automatic renewal’s increase follows the file, but is never measured from a full price', async () => {
+  const client = renewed({ netPremium: 570 });
+  const rows = await renewAll(calm, [client, { ...client, income: undefined }]);
+  expect(rows.map(findIncrease)).toEqual([20, undefined]);
 });

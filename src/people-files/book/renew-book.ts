@@ -197,6 +197,8 @@ export const findNewPremium = (row: Renewed): number | undefined =>
 
 /** The change in the monthly premium after the credit; undefined if either year's is unknown. */
 export function findIncrease(row: Renewed): number | undefined {
+  // Without an income, today's premium is the full price, but the file's new one is after the credit.
+  if (row.autoRenewed?.netPremium !== undefined && row.request?.income === undefined) return undefined;
   const [before, now] = [row.quote?.renewal?.previous.netPremium, findNewPremium(row)];
   return before === undefined || now === undefined ? undefined : fromCents(toCents(now) - toCents(before));
 }
