@@ -16,7 +16,7 @@ const ageLimits = [1, 6, pediatricAgeLimit, 21, medicareAge];
 export const minParentYears = 15;
 
 /** Whether a low income alone qualifies an adult of any age for the state's Medicaid. */
-export const coversAdults = ({ law, state }: Basis): boolean =>
+export const coversAdults = ({ law, state }: Pick<Basis, 'law' | 'state'>): boolean =>
   law.states.medicaid[state]?.[ageLimits.indexOf(medicareAge)] !== undefined;
 
 /**
