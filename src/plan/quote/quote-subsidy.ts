@@ -2,7 +2,7 @@
 
 import { count } from '../../lib/count.ts';
 import { toMoney } from '../care/cost-sharing.ts';
-import { type Variant, variantLabels } from '../id.ts';
+import { toShownId, type Variant, variantLabels } from '../id.ts';
 import { fromCents } from '../money.ts';
 import { type Credit, isCoverageGap } from '../subsidy/assistance.ts';
 import type { NoBenchmark } from '../subsidy/benchmark.ts';
@@ -70,7 +70,7 @@ export const noBenchmarkDetails: Readonly<Record<NoBenchmark['reason'], string>>
 function describe({ status, amount = 0, given, noBenchmark }: Credit): string {
   if (status !== 'estimated' && status !== 'no-benchmark') return statusDetails[status];
   if (noBenchmark !== undefined) {
-    const plan = noBenchmark.objectId === undefined ? '' : ` (${noBenchmark.objectId})`;
+    const plan = noBenchmark.objectId === undefined ? '' : ` (plan ${toShownId(noBenchmark.objectId)})`;
     return `You may qualify for a tax credit, but plans are shown at full price. The benchmark premium is unknown because ${noBenchmarkDetails[noBenchmark.reason]}${plan}.`;
   }
   if (given === 'credit')
@@ -124,9 +124,9 @@ function listSteps({
       childDental === 0 ? '' : `, including ${dollars(childDental)} for a children's dental plan`;
     steps.push({
       code: 'benchmark',
-      text: `The benchmark is ${plan.planName ?? plan.objectId}, chosen from ${count(planCount, 'silver plan')} of ${count(issuerCount, 'insurer')}. Its essential health benefits cost ${dollars(premium)} a month${dental}.`,
+      text: `The benchmark is ${plan.planName ?? toShownId(plan.objectId)}, chosen from ${count(planCount, 'silver plan')} of ${count(issuerCount, 'insurer')}. Its essential health benefits cost ${dollars(premium)} a month${dental}.`,
       values: {
-        planName: plan.planName ?? plan.objectId,
+        planName: plan.planName ?? toShownId(plan.objectId),
         planCount,
         issuerCount,
         premium: fromCents(premium),

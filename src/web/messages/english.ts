@@ -34,7 +34,8 @@ export const english = {
   planNote: toText,
   renewalNote: toText,
   step: (step: Subsidy['steps'][number]): { text: string; source: string } => step,
-  subsidy: ({ detail }: Subsidy) => detail,
+  // Which plan hides the benchmark matters only to whoever keeps the data.
+  subsidy: ({ detail }: Subsidy) => detail.replace(/ \(plan .*\)\.$/, '.'),
   renewal: ({ detail }: Renewal) => detail,
   source: creditSource,
   yearWarning: warnIfYearIsOver,

@@ -1,8 +1,9 @@
 import { expect, test } from 'bun:test';
 import { findNamedServices } from '../../plan/care/service-words.ts';
-import { ask, makePlan } from '../../plan/market.fixture.ts';
+import { ask, makeMarket, makePlan } from '../../plan/market.fixture.ts';
 import { describeSource } from '../../plan/quote/source.ts';
 import { spanish } from './catalog.fixture.ts';
+import { english } from './english.ts';
 
 test.each([
   { income: 87_000, people: [62, 62] },
@@ -17,9 +18,9 @@ test.each([
     ...subsidy.steps.map((step) => [step.text, spanish.step(step).text]),
   ];
   const listNumbers = (text: string) => text.match(/\$?\d+(?:[,.]\d+)*%?/g);
-  for (const [english, translated] of pairs) {
-    expect(translated).not.toBe(english);
-    expect([english, listNumbers(translated)]).toEqual([english, listNumbers(english)]);
+  for (const [original, translated] of pairs) {
+    expect(translated).not.toBe(original);
+    expect([original, listNumbers(translated)]).toEqual([original, listNumbers(original)]);
   }
 });
 
@@ -57,4 +58,12 @@ test.each([
 
 test.each(['diabetes', 'insulina', 'terapia', 'psicologo'])('"%s" finds a service', (text) => {
   expect(findNamedServices(text, spanish.services)).not.toEqual([]);
+});
+
+test('the API names a missing plan by its plan ID, and the page in neither language', () => {
+  const market = makeMarket([makePlan('a', 500)]);
+  market.declared.missing.silver.push('example.com:11111TX0010001-01:2027');
+  const { subsidy } = ask([], {}, { market });
+  expect(subsidy.detail).toEndWith('has no rates (plan 11111TX0010001-01).');
+  expect(english.subsidy(subsidy) + spanish.subsidy(subsidy)).not.toContain('11111');
 });
