@@ -40,12 +40,13 @@ test.each([
   [{ income: '40000', 'coverage-ends': '2026-12-31' }, 'Enroll by December 31 for coverage from January 1.'],
   [
     { income: '40000', 'job-offer': '1', 'employee-premium': '150' },
-    "You get no tax credit, because the job's plan",
+    "The job's plan, at $150 a month, is probably best for person 1.",
   ],
   [
     { income: '58000', age: ['40,40'], 'job-offer': '2', 'employee-premium': '150' },
-    'There is no tax credit for person 2,',
+    "The job's plan, at $150 a month, is probably best for person 2.",
   ],
+  [{ income: '18000', age: ['40+no-credit'] }, 'You get no tax credit, so you would pay full price. At $400'],
   [{ income: '64000' }, 'Your income is $160 over the limit.'],
 ])('%j leads with "%s"', (options, headline) => {
   expect(print(options)).toStartWith(headline);
@@ -53,7 +54,7 @@ test.each([
 
 test('Medicaid does not hide the last day to enroll after a loss', () => {
   expect(print({ income: '18000', 'coverage-ends': '2026-12-31' }, { state: 'NH' })).toContain(
-    'you have until March 1, 2027',
+    'Enroll by December 31 for coverage from January 1. You can still enroll until March 1, 2027',
   );
 });
 
@@ -67,7 +68,7 @@ test('a changed income counts the months that are left', () => {
 
 test('a short year names its months, and what it takes to enroll', () => {
   const output = print({ income: '29000', effective: '2027-07-01' });
-  expect(output).toMatch(/starts over in January.*takes a life event.*from July to December with care/);
+  expect(output).toMatch(/takes a life event.*starts over in January.*from July to December with care/);
   expect(output).not.toMatch(/a year with care|a year of those/);
   expect(output).toContain('Your income qualifies you for Silver 87');
 });

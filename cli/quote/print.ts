@@ -1,13 +1,13 @@
 /** A quote for a terminal. */
 import { count } from '../../src/lib/count.ts';
-import { findToday, toLongDay } from '../../src/lib/days.ts';
+import { findToday } from '../../src/lib/days.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { toDollars, toMoney } from '../../src/plan/care/cost-sharing.ts';
 import { isDrugNote, lacksSpecialtyDrug, toWholeWorstCase } from '../../src/plan/drugs/notes.ts';
-import { type CoverageStart, findCoverageStart } from '../../src/plan/enrollment/coverage-start.ts';
+import { findQuoteCalendar } from '../../src/plan/enrollment/quote-calendar.ts';
 import { roundEstimate } from '../../src/plan/expected/notes.ts';
-import { findSituation } from '../../src/plan/quote/situation.ts';
+import { findSituation, type Situation } from '../../src/plan/quote/situation.ts';
 import { describeSource, warnIfYearIsOver } from '../../src/plan/quote/source.ts';
 import type { Conclusion } from '../../src/plan/renewal/conclusion.ts';
 import type { Alternative, Note, Quote, QuoteItem, QuoteRequest } from '../../src/plan/types.ts';
@@ -51,17 +51,13 @@ export function describeQuote(
   now = new Date(),
   { lastCoveredDay, showsFullPrice }: View = {},
 ): string[] {
-  const start = findCoverageStart(quote.state, now, lastCoveredDay);
-  const situation = findSituation(request, quote, start);
-  const headline = describeSituation(situation, request, quote, findToday(now));
-  if (situation.kind === 'program' && start.loss?.isOver === false)
-    headline.push(
-      `Apply soon. If you are turned down, you have until ${toLongDay(start.loss.lastDayToEnroll)} to enroll in a plan.`,
-    );
+  const dates = { start: request.effectiveDate, coverageEnds: lastCoveredDay };
+  const situation = findSituation(request, quote, findQuoteCalendar(findToday(now), request, quote, dates));
+  const headline = describeSituation(situation, request, quote);
   const plans =
     situation.kind === 'program' && !showsFullPrice
       ? foldPlans(quote, origin, now)
-      : describePlans(request, quote, { origin, now, start, headline });
+      : describePlans(request, quote, { origin, now, situation, headline });
   return [...wrap(headline, ''), ...(headline.length > 0 ? [''] : []), ...plans];
 }
 
@@ -91,7 +87,7 @@ function foldPlans(quote: Quote, origin: string, now: Date): string[] {
 interface Context {
   readonly origin: string;
   readonly now: Date;
-  readonly start: CoverageStart;
+  readonly situation: Situation;
   /** Its notes are not repeated. */
   readonly headline: readonly string[];
 }
@@ -99,7 +95,7 @@ interface Context {
 function describePlans(
   request: QuoteRequest,
   quote: Quote,
-  { origin, now, start, headline }: Context,
+  { origin, now, situation, headline }: Context,
 ): string[] {
   const period = toPeriod(quote);
   const {
@@ -125,10 +121,10 @@ function describePlans(
     `The plans are ${origin}.`,
     describeSource(quote.source),
     warnIfYearIsOver(planYear, now),
+    ...describeStart(request, quote, situation),
     subsidy?.detail,
-    ...describeStart(request, quote, start),
     ...notes.filter(isDecisive).map(({ text }) => text),
-    ...describeRenewal(conclusion, quote, now),
+    ...describeRenewal(conclusion, quote, situation.calendar),
   ];
   const hasExpectedCost = assumptions.some(({ code }) => code === 'expected-cost');
   const below = [

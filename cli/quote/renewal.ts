@@ -1,7 +1,7 @@
 /** A renewal for a terminal. */
 
-import { findToday } from '../../src/lib/days.ts';
 import { toDollars } from '../../src/plan/care/cost-sharing.ts';
+import type { Calendar } from '../../src/plan/enrollment/calendar.ts';
 import { type Conclusion, conclude, isFromCurrentServer } from '../../src/plan/renewal/conclusion.ts';
 import { describeConclusion } from '../../src/plan/renewal/conclusion-words.ts';
 import type { Option } from '../../src/plan/renewal/option.ts';
@@ -13,11 +13,15 @@ export function concludeQuote(request: QuoteRequest, quote: Quote): Conclusion |
   return renewal && isFromCurrentServer(renewal) ? conclude(request, { ...quote, renewal }) : undefined;
 }
 
-export function describeRenewal(conclusion: Conclusion | undefined, quote: Quote, now: Date): string[] {
+export function describeRenewal(
+  conclusion: Conclusion | undefined,
+  quote: Quote,
+  calendar: Calendar,
+): string[] {
   const { renewal } = quote;
   if (renewal === undefined) return [];
   if (conclusion === undefined) return [renewal.detail, 'For advice on switching, upgrade the server.'];
-  const { title, text } = describeConclusion(conclusion, { ...quote, renewal }, findToday(now));
+  const { title, text } = describeConclusion(conclusion, { ...quote, renewal }, calendar);
   return [...(text.includes(renewal.detail) ? [] : [renewal.detail]), `${title} ${text}`.trim()];
 }
 

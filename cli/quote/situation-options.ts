@@ -1,6 +1,7 @@
 /** The options of `quote` for a later start, a changed income and a job's offer. */
 import { type Options, UsageError, type Values } from '../../src/commands/command.ts';
-import { findCoverageStart } from '../../src/plan/enrollment/coverage-start.ts';
+import { findToday } from '../../src/lib/days.ts';
+import { findCalendar } from '../../src/plan/enrollment/calendar.ts';
 import { canIncomeHaveChanged, findChangedIncome } from '../../src/plan/subsidy/changed-income.ts';
 import { readAmount, readDay } from '../../src/sheets/cells.ts';
 
@@ -56,9 +57,11 @@ function toAmount(values: Given, option: keyof Given): number | undefined {
 /** Returns the properties of a request that these options set. */
 export function toSituation(values: Given, household: Household, now: Date) {
   // The start after a loss is the same in every state.
-  const start = findCoverageStart('', now, toDay(values, 'coverage-ends'));
-  const effectiveDate =
-    toDay(values, 'effective') ?? (start.reason === 'losing-coverage' ? start.earliest : undefined);
+  const { start, loss } = findCalendar(findToday(now), {
+    state: '',
+    coverageEnds: toDay(values, 'coverage-ends'),
+  });
+  const effectiveDate = toDay(values, 'effective') ?? (loss?.isOver === false ? start : undefined);
   const year = effectiveDate === undefined ? household.planYear : Number(effectiveDate.slice(0, 4));
   if (year !== (household.planYear ?? year))
     throw new UsageError(`Coverage would start in ${year}. Leave out --year, or change --effective.`);

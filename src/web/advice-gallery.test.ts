@@ -4,12 +4,13 @@
  */
 import { expect, test } from 'bun:test';
 import { toWholeWorstCase } from '../plan/drugs/notes.ts';
+import { findQuoteCalendar } from '../plan/enrollment/quote-calendar.ts';
 import { conclude } from '../plan/renewal/conclusion.ts';
 import { describeConclusion } from '../plan/renewal/conclusion-words.ts';
 import { askRenewal } from '../plan/renewal/renewal.fixture.ts';
 import { current, households } from './advice-gallery.fixture.ts';
 import { listCautions } from './broker/book/cautions.ts';
-import { openLetter, toDate } from './broker/book/letter.ts';
+import { openLetter } from './broker/book/letter.ts';
 import { concludeRenewal } from './shop/renewal/conclusion.ts';
 import { listReminders } from './shop/renewal/reminders.ts';
 import { toRenewing } from './shop/renewal/renewing.ts';
@@ -23,8 +24,9 @@ for (const [name, plans, overrides, { today = '2026-11-27', ...options } = {}] o
   test(name, () => {
     const { request, quote } = askRenewal(plans, { income: 120_000, ...overrides }, { current, ...options });
     const conclusion = conclude(request, quote);
-    const renewing = toRenewing(request, quote, toDate(today));
-    const client = { request, quote, conclusion, names: [], today };
+    const calendar = findQuoteCalendar(today, request, quote);
+    const renewing = toRenewing(request, quote, calendar);
+    const client = { request, quote, conclusion, names: [], today, calendar };
     const lines = [
       `Decision:  ${conclusion.kind}`,
       ...(quote.renewal.item ? [describePlan('Successor: ', quote.renewal.item)] : []),
@@ -32,7 +34,7 @@ for (const [name, plans, overrides, { today = '2026-11-27', ...options } = {}] o
         describePlan(each === conclusion.option ? 'Advised:   ' : 'Other:     ', each.item),
       ),
       describe('Finder:    ', ...Object.values(concludeRenewal(renewing)), ...listReminders(renewing)),
-      describe('Work list: ', ...Object.values(describeConclusion(conclusion, quote, today))),
+      describe('Work list: ', ...Object.values(describeConclusion(conclusion, quote, calendar))),
       describe('Proposal:  ', ...Object.values(openLetter(client)), listCautions(client)),
     ];
     expect(`\n${lines.join('\n')}\n`).toMatchSnapshot();

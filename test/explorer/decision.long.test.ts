@@ -128,7 +128,7 @@ describe.each([
     await page.getByLabel('Month').check();
     await page.getByLabel('20 or more').check();
     await page.getByText('Pregnancy, tobacco').click();
-    await page.getByLabel('Person 2: Needs coverage').uncheck();
+    await page.getByRole('group', { name: 'Needs coverage' }).getByLabel('Person 2').uncheck();
     await seePlans();
     await page.getByText(`tax credit of up to ${dollars(expected.subsidy.credit)}`).waitFor();
     expect(await picks.allTextContents()).toEqual(
@@ -143,7 +143,8 @@ describe.each([
     await open(address);
     await fill([28, 30], '38000');
     await page.getByText('Pregnancy, tobacco').click();
-    await page.getByLabel('Person 1: Is pregnant').check();
+    await page.getByRole('checkbox', { name: 'Is pregnant' }).check();
+    await page.getByRole('group', { name: 'Is pregnant' }).getByLabel('You').check();
     await seePlans();
     expect(await screensTo(page.getByText('You probably qualify for Medicaid.'))).toBeLessThan(1);
   });

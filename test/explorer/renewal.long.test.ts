@@ -132,7 +132,7 @@ test("a member whose insurer leaves learns it on a phone's first screen, with th
   await page.setViewportSize({ width: 390, height: 844 });
   await open(objectId);
   await page.getByRole('heading', { level: 1, name: 'Your insurer is leaving.' }).waitFor();
-  await page.getByText('Pick a new plan by December 15.').waitFor();
+  await page.getByText('Enroll by December 15 for coverage from January 1.').waitFor();
   const similar = card.locator('.offer', { hasText: 'Similar plan, $' });
   expect(await similar.innerText()).toContain('Silver 94');
   expect((await similar.boundingBox())?.y).toBeLessThan(700);
@@ -143,7 +143,7 @@ test("a member whose insurer leaves learns it on a phone's first screen, with th
 
   await page.clock.setFixedTime('2026-12-26T12:00');
   await open(objectId, '&lang=es');
-  await page.getByText('Elija otro plan a más tardar el 31 de diciembre.').waitFor();
+  await page.getByText('Inscríbase a más tardar el 31 de diciembre').waitFor();
   await expectGoodView(page);
   await page.getByRole('link', { name: 'Cómo inscribirse' }).click();
   await page

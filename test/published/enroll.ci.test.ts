@@ -54,8 +54,13 @@ test('the next step leads to the deadline, the plan, the exchange and the insure
 });
 
 test.each([
-  ['2027-01-16', `${household}&view=enroll`, /ended on January 15.*60 days.*open all year.*tribe/s, 1],
-  ['2027-01-16', `${household}&${toPlan(2)}`, /ended on January 15.*Ask each office/s, 1],
+  [
+    '2027-01-16',
+    `${household}&view=enroll`,
+    /takes a life event.*November 1.*60 days.*open all year.*tribe/s,
+    1,
+  ],
+  ['2027-01-16', `${household}&${toPlan(2)}`, /takes a life event.*Ask each office/s, 1],
   ['2027-01-16', `${household}&kind=small-group&view=enroll&${toPlan(3)}`, /no open enrollment deadline/, 0],
   ['2028-01-01', `${household}&view=enroll&${toPlan(1)}`, /2027 is over.*Find current plans/s, 0],
   ['2028-01-01', `${household}&${toPlan(1)}`, /no longer for sale/, 0],

@@ -167,8 +167,8 @@ describe.each(['en', 'es'])('in "%s"', (language) => {
     await page.fill('#familyPremium', '400');
     expect(await submit()).toMatch(
       either(
-        /You get no tax credit, because of the job’s offer\.At \$400 a month.* affordable.* \$49\d/,
-        /No recibe crédito fiscal, por la oferta del trabajo\.A \$400 al mes.* asequible.* \$49\d/,
+        /The job’s plan is probably best for you\.At \$400 a month.* affordable/,
+        /El plan del trabajo parece mejor para usted\.A \$400 al mes.* asequible/,
       ),
     );
   });
@@ -176,8 +176,23 @@ describe.each(['en', 'es'])('in "%s"', (language) => {
   test('Silver 87 is among the picks of someone who qualifies for it', async () => {
     await fillIn(july, language, houston, [27], '29000');
     await page.getByLabel('0–3').check();
-    expect(await submit()).toContain(either('One is Silver 87, because', 'Uno es Plata 87, porque'));
+    await submit();
+    await page.getByText(either('One is Silver 87, because', 'Uno es Plata 87, porque')).waitFor();
     expect(await page.locator('.picks').innerText()).toMatch(/(Silver|Plata) 87/);
+  });
+
+  test.each([
+    [july, 'age=36&age=34&age=6&age=3&income=58000&jobOffer=0_120_950&coverageEnds=2027-06-30'],
+    [july, 'age=64&age=60&age=8&income=40000&getsNoCredit=1&isTribalMember=0'],
+    ['2027-01-04', `age=48&age=8&income=30000&currentPlan=${org}:11111TX0010001-01:2026`],
+  ])('on %s, "%s" has one note and the first plan on the first screen', async (day, fragment) => {
+    await open(day, `zipCode=${houston}&lang=${language}&${fragment}`);
+    const text = await readFirstScreen();
+    expect(text).toContain(await page.locator('.picks h3 a').first().innerText());
+    expect(await page.locator('.answer > .callout:has(~ section)').count()).toBe(1);
+    const answer = (await page.locator('.band, .answer').allInnerTexts()).join();
+    expect(answer.match(/to December|a diciembre/g)).toHaveLength(1);
+    expect(answer).not.toMatch(/\$[\d,]+\.\d/);
   });
 });
 
@@ -226,7 +241,7 @@ test('the form refuses answers that do not fit together, and keeps the others fo
   await expectGoodView(page);
   await page.fill('#familyPremium', '');
   const text = await submit();
-  expect(text).toMatch(/\$58,000 a year.*employee gets no tax credit.*At \$150 a month/);
+  expect(text).toMatch(/\$58,000 a year.*best for the person age 29.*At \$150 a month/);
   await press('Edit');
   await page.locator('#employeePremium').waitFor();
   expect(await submit()).toBe(text);
@@ -234,15 +249,15 @@ test('the form refuses answers that do not fit together, and keeps the others fo
 
 test.each([
   ['2026-12-15', 'county=48201', /For 2027.*Expected \$[\d,]+ a year/s],
-  [december, 'county=48201', /from February to December.*Feb–Dec/s],
+  [december, 'county=48201', /from February to December.*in total/s],
   [december, 'county=06075', /Expected \$[\d,]+ a year.*Enroll by December 31/s],
   [december, 'county=48201&start=2026-03-01&coverageEnds=2026-02-30', /from February to December/],
-  [december, 'county=48201&start=2027-07-01', /Jul–Dec.*takes a life event/s],
+  [december, 'county=48201&start=2027-07-01', /July 1 takes a life event.*July to December/s],
   [december, 'county=48201&planYear=2026', /For 2026.*Expected \$[\d,]+ a year/s],
-  ['2026-10-20', 'county=48201', /For 2026.*Nov–Dec.*60 days.*See the plans for 2027/s],
+  ['2026-10-20', 'county=48201', /opens November 1.*For 2026.*November to December.*60 days/s],
   ['2026-07-01', 'county=33011', /not have the plans for 2026.*For 2027.*Expected \$[\d,]+ a year/s],
   [december, 'county=40109', /not have the plans for 2027.*For 2026/s],
-  [july, 'county=48201&coverageEnds=2027-03-31', /Aug–Dec.*60 days to enroll ended on May 30/s],
+  [july, 'county=48201&coverageEnds=2027-03-31', /August to December.*60 days to enroll ended on May 30/s],
 ])('on %s, a link to "%s" has the months that are still possible', async (day, fragment, text) => {
   await open(day, `${fragment}&age=40&income=45000`);
   await page.locator('.picks').waitFor();
@@ -251,7 +266,7 @@ test.each([
 });
 
 test.each([
-  ['stays', '98101TX0010003', 'Feb–Dec'],
+  ['stays', '98101TX0010003', 'in total'],
   ['ends', '11111TX0010001', 'a year'],
 ])(
   'after December 15, a renewal whose plan %s counts the months that a switch can change',
@@ -285,4 +300,54 @@ test('a saved client who loses coverage keeps that deadline and start in the pro
   expect(await page.locator('.letter').innerText()).toMatch(
     /pay in a year.*by December 31.*start on January 1/s,
   );
+});
+
+test('an employee is left out on every view, and can come back', async () => {
+  await open(december, `zipCode=${houston}&age=36&age=34&income=40000&jobOffer=0_120_950`);
+  expect(await readFirstScreen()).toMatch(/best for you \(36\).*only for the person age 34/);
+  await page.locator('.picks .offer', { hasText: 'Silver 87' }).locator('h3 a').first().click();
+  await page.getByText('for 1 of 2 people').first().waitFor();
+  await page.goBack();
+  await page.getByRole('link', { name: 'Price one shared policy' }).click();
+  await page.getByRole('link', { name: 'Undo' }).waitFor();
+  expect(await page.innerText('.picks')).not.toContain('Silver 87');
+});
+
+test('a renewer who gets no credit is assumed to have had one, and reads about clinics', async () => {
+  await open(
+    december,
+    `county=48201&age=44&income=24000&getsNoCredit=0&currentPlan=${org}:98101TX0010003-01:2026`,
+  );
+  expect(await readFirstScreen()).toMatch(/You lose your tax credit.*clinic/);
+  await page.getByRole('link', { name: 'That is not right' }).click();
+  await page.getByText('had none in 2026').waitFor();
+  expect(await readTitle()).not.toContain('lose');
+});
+
+test.each([
+  ['2026-10-20', 1],
+  ['2027-10-20', 0],
+])('on %s, next year is offered only if its plans are there', async (day, count) => {
+  await open(day, 'county=48201&age=40&income=45000');
+  await press('Edit');
+  await page.locator('#start').waitFor();
+  const offers = [page.getByText(/^See the plans for/), page.locator('#start [value$="-01-01"]')];
+  // This button comes with the list of years.
+  for (const each of count ? offers : [page.getByText('Compare with my 2026 plan')])
+    await each.waitFor({ state: 'attached' });
+  for (const each of offers) expect(await each.count()).toBe(count);
+});
+
+test('the form asks each question once, and then about those to whom it can apply', async () => {
+  await fillIn(december, 'en', houston, [36, 34, 6, 3], '90000');
+  await page.click('#job');
+  await page.getByText('Pregnancy, tobacco').click();
+  await page.getByRole('checkbox', { name: 'Uses tobacco' }).check();
+  expect(await page.getByLabel('Yes, ').count()).toBe(2);
+  const smokers = page.getByRole('group', { name: 'Uses tobacco' }).getByRole('checkbox');
+  expect(await smokers.count()).toBe(2);
+  expect(await page.locator('form.household:invalid').count()).toBe(1);
+  await smokers.last().check();
+  await expectGoodView(page);
+  expect(await submit()).toContain('34 (tobacco)');
 });

@@ -63,7 +63,7 @@ test.each([
 ])('a client belongs to %s (%#)', async (name, plans, client, options = {}) => {
   const [row] = await renewAll(plans, [client], options);
   expect(findGroup(row)).toBe(name);
-  const { title, text } = describeClient(row, '2026-11-27');
+  const { title, text } = describeClient(row);
   expect(`${title} | ${text}`).toMatch(/^\S.*\. \| \S.*\.$/);
   expect(title + text).not.toMatch(/undefined|NaN|–/);
 });
@@ -82,7 +82,7 @@ test('lists each client once, by urgency and then by what is at stake', async ()
 
 test('a client without a current plan gets the plans to start with', async () => {
   const [row] = await renewAll(cheaper(400), [{ client: { planId: '' } }]);
-  expect(describeClient(row, '2026-11-27')).toEqual({ title: 'Choose a plan.', text: 'B1, $400.' });
+  expect(describeClient(row)).toEqual({ title: 'Choose a plan.', text: 'B1, $400.' });
 });
 
 test.each([
@@ -103,7 +103,7 @@ test.each([
 test('an enrolled client has the new plan and the file’s premium, and no quote', async () => {
   const rows = await renewAll(calm, [{ client: { newPolicy } }]);
   expect(rows[0].quote).toBeUndefined();
-  expect(describeClient(rows[0], '2026-11-27')).toEqual({
+  expect(describeClient(rows[0])).toEqual({
     title: 'Enrolled in B1.',
     text: '$46 a month, from January 1, 2027.',
   });
@@ -159,9 +159,7 @@ test('a plan off the exchange has no credit, but the alternatives do', async () 
   const [row] = await renewAll(calm, [{ income: 40_000, client: { isOffExchange: true } }]);
   expect(row.conclusion).toMatchObject({ before: 550, now: 560 });
   expect(findGroup(row)).toBe('large-saving');
-  expect(describeClient(row, '2026-11-27').text).toMatch(
-    /Moving to the Marketplace brings a credit of \$\d+/,
-  );
+  expect(describeClient(row).text).toMatch(/Moving to the Marketplace brings a credit of \$\d+/);
 });
 
 // 10.22% of $40,000 is $340.66 a month, and the lowest silver premium is $560.
@@ -172,7 +170,7 @@ test.each([
 ])('an ICHRA of %j can be declined if it is unaffordable', async (ichra, text) => {
   const [row] = await renewAll(calm, [{ ...noCredit, client: { ichra } }]);
   expect(row.quote.renewal.credit).toBe(0);
-  expect(describeClient(row, '2026-11-27').text).toMatch(text);
+  expect(describeClient(row).text).toMatch(text);
 });
 
 test.each([
@@ -188,7 +186,7 @@ test.each([
 test('after a cancellation, a client who qualifies for Medicaid is not sent to a plan at full price', async () => {
   const client = { newPolicy: { ...newPolicy, isCanceled: true } };
   const [row] = await renewAll(calm, [{ people: [{ age: 40, program: 'medicaid' }], client }]);
-  expect(describeClient(row, '2026-11-27').text).toStartWith('Apply for Medicaid.');
+  expect(describeClient(row).text).toStartWith('Apply for Medicaid.');
 });
 
 const on = (day) => ({ now: new Date(`${day}T12:00`) });
@@ -228,7 +226,7 @@ test.each([
 
 test('an automatic renewal keeps its advice, and adds what the file says', async () => {
   const [row] = await renewAll(cheaper(400), [renewed({ isUnpaid: true })]);
-  expect(describeClient(row, '2026-11-27')).toEqual({
+  expect(describeClient(row)).toEqual({
     title: 'Switching saves $160 a month.',
     text: expect.stringMatching(
       /^B1, \$400\..* Probably renewed automatically into A1\. A premium is unpaid/,
@@ -276,4 +274,12 @@ test('an automatic renewal’s increase follows the file, but is never measured 
   const client = renewed({ netPremium: 570 });
   const rows = await renewAll(calm, [client, { ...client, income: undefined }]);
   expect(rows.map(findIncrease)).toEqual([20, undefined]);
+});
+
+test('an employee with an affordable offer is left out of a new policy, as in the plan finder', async () => {
+  const jobOffer = { employee: 0, employeePremium: 120, familyPremium: 950 };
+  const household = { people: [{ age: 36 }, { age: 34 }], income: 40_000, jobOffer };
+  const [row] = await renewAll(calm, [{ ...household, client: { planId: '' } }]);
+  expect(row.quote.picks[0].item).toMatchObject({ variant: '05', premium: 560 });
+  expect(describeClient(row).text).toEndWith('best for age 36. The price is only for age 34.');
 });

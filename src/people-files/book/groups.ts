@@ -1,7 +1,9 @@
 /** A book as a work list: each client in the most urgent group that fits, with what to tell them. */
 import { toMonthAndDay } from '../../lib/days.ts';
 import { groupBy } from '../../lib/group-by.ts';
+import { join } from '../../lib/sentences.ts';
 import { type Day, toYear } from '../../plan/enrollment/days.ts';
+import { findSplit } from '../../plan/quote/policy.ts';
 import type { Conclusion } from '../../plan/renewal/conclusion.ts';
 import {
   describeConclusion,
@@ -11,6 +13,7 @@ import {
 } from '../../plan/renewal/conclusion-words.ts';
 import { losesPlan } from '../../plan/renewal/switching.ts';
 import { medicareAge } from '../../plan/subsidy/programs.ts';
+import type { Quote, QuoteRequest } from '../../plan/types.ts';
 import { describeDeclining } from './decline-ichra.ts';
 import { describeAutoRenewed, describeCanceled, describeEnrolled } from './new-policy-words.ts';
 import { findActivePolicy, isTooLate, type Renewed } from './renew-book.ts';
@@ -157,28 +160,26 @@ function describeLeaving(rows: readonly Renewed[]): Pick<Lines, 'text'> {
   return { text: `${whose} plans ${hasLeft ? 'ended' : 'end'} December 31.` };
 }
 
-/**
- * Returns the two lines of "What to tell them".
- *
- * @param today such as `2026-11-27`
- */
-export function describeClient(row: Renewed, today: string): Lines {
+/** Returns the two lines of "What to tell them". */
+export function describeClient(row: Renewed): Lines {
   const { enrolled, autoRenewed, canceled } = row;
   if (enrolled !== undefined) return describeEnrolled(enrolled);
-  const advice = describeAdvice(row, today);
+  const advice = describeAdvice(row);
   if (autoRenewed) return { ...advice, text: `${advice.text} ${describeAutoRenewed(autoRenewed)}`.trim() };
   return canceled ? { title: describeCanceled(canceled), text: `${advice.title} ${advice.text}` } : advice;
 }
 
-function describeAdvice(row: Renewed, today: string): Lines {
-  const { client, problems, request, quote, conclusion, canceled, declining } = row;
-  if (quote === undefined) return { title: 'Not quoted.', text: problems.join(' ') };
+function describeAdvice(row: Renewed): Lines {
+  const { client, problems, request, quote, calendar, conclusion, canceled, declining } = row;
+  if (quote === undefined || calendar === undefined)
+    return { title: 'Not quoted.', text: problems.join(' ') };
   const { renewal, picks = [], subsidy } = quote;
   const addCaveats = ({ title, text }: Lines, ...caveats: (string | false)[]) => ({
     title,
     text: [
       text,
       ...caveats,
+      request && describeSplit(request, quote),
       declining && describeDeclining(declining),
       ...listDoubts(row),
       request?.income === undefined && 'Ask for their income: prices are before any tax credit.',
@@ -203,9 +204,23 @@ function describeAdvice(row: Renewed, today: string): Lines {
   }
   const names = client.members.map(({ name }) => name);
   return addCaveats(
-    describeConclusion(conclusion, { ...quote, renewal }, today, names),
+    describeConclusion(conclusion, { ...quote, renewal }, calendar, names),
     conclusion.now !== undefined &&
       renewal.previous.netPremium === undefined &&
       'Today’s premium is unknown.',
+  );
+}
+
+/** A renewal is priced as it renews, with everyone on it. */
+function describeSplit(request: QuoteRequest, quote: Quote): string | undefined {
+  const split = findSplit(request, quote);
+  if (split === undefined) return undefined;
+  const name = (positions: readonly number[]) =>
+    `age ${positions.map((at) => request.people[at]?.age).join(' and ')}`;
+  return join(
+    split.job.length > 0 && `The job’s plan is probably best for ${name(split.job)}.`,
+    split.second.length > 0 &&
+      `A separate policy for ${name(split.second)} keeps the others’ cost-sharing reductions.`,
+    quote.renewal ? 'Open the plan finder for those prices.' : `The price is only for ${name(split.others)}.`,
   );
 }

@@ -7,6 +7,7 @@ import { addDays, type Day } from '../../plan/enrollment/days.ts';
 import { findQuoteCalendar } from '../../plan/enrollment/quote-calendar.ts';
 import { parseObjectId, splitVariant, toObjectId, toShownId } from '../../plan/id.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
+import { quotePolicy } from '../../plan/quote/policy.ts';
 import { type Conclusion, conclude, isFromCurrentServer } from '../../plan/renewal/conclusion.ts';
 import { isCreditEligible } from '../../plan/subsidy/applicants.ts';
 import type { Quote, QuoteRequest } from '../../plan/types.ts';
@@ -100,6 +101,13 @@ export async function renewBook(
     };
   }
 
+  /** For some of the people of a request that has been answered. */
+  async function askAgain(request: QuoteRequest): Promise<Quote> {
+    const answer = await ask(request);
+    if ('refusal' in answer) throw new Error(answer.refusal);
+    return answer;
+  }
+
   async function renewFrom(client: Client, household: Household, effectiveDate: Day): Promise<Renewed> {
     const { problems, row } = client;
     const fail = (reason?: string) => ({ client, problems: [`${file} row ${row}: ${reason}`] });
@@ -113,7 +121,8 @@ export async function renewBook(
         limit: 0,
       };
       const quote = await ask(request);
-      return 'refusal' in quote ? fail(quote.refusal) : { client, problems, request, quote };
+      if ('refusal' in quote) return fail(quote.refusal);
+      return { client, problems, request, quote: await quotePolicy(request, quote, askAgain) };
     }
     const variant = client.isOffExchange ? '00' : splitVariant(toShownId(client.planId)).variant;
     const plan = await findPlan(client, household);

@@ -1,7 +1,6 @@
 /** A book's renewals in words, and as the sheets of a workbook. */
 
 import { count } from '../../lib/count.ts';
-import { findToday } from '../../lib/days.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import { toMoney } from '../../plan/care/cost-sharing.ts';
 import { nameMonths } from '../../plan/care/months.ts';
@@ -196,12 +195,10 @@ function noteMonths(rows: readonly Renewed[]): string[] {
   ];
 }
 
-function toAdviceColumn(today: string): ItemColumn<Renewed> {
-  return {
-    title: 'What to tell them',
-    value: (row) => Object.values(describeClient(row, today)).join(' ').trim(),
-  };
-}
+const adviceColumn: ItemColumn<Renewed> = {
+  title: 'What to tell them',
+  value: (row) => Object.values(describeClient(row)).join(' ').trim(),
+};
 
 const groupColumn: ItemColumn<Renewed> = { title: 'Group', value: (row) => groups[findGroup(row)].title };
 
@@ -210,11 +207,11 @@ const money = (title: string, value: (row: Renewed) => number | undefined) =>
 
 const toId = (objectId: string | undefined) => objectId && toShownId(objectId);
 
-const listWorkColumns = (planYear: number, today: string): ItemColumn<Renewed>[] => [
+const listWorkColumns = (planYear: number): ItemColumn<Renewed>[] => [
   groupColumn,
   { title: 'Client', value: ({ client }) => client.name || `Row ${client.row}` },
   { title: 'Phone', value: ({ client }) => client.phone || undefined },
-  toAdviceColumn(today),
+  adviceColumn,
   money('Monthly now', ({ conclusion }) => conclusion?.before),
   money(`In ${planYear}`, ({ conclusion, client, canceled }) =>
     canceled ? undefined : (client.newPolicy?.netPremium ?? conclusion?.now),
@@ -228,7 +225,7 @@ const listWorkColumns = (planYear: number, today: string): ItemColumn<Renewed>[]
   { title: 'For coverage from', value: findCallStart },
 ];
 
-function listColumns(planYear: number, today: string): ItemColumn<Renewed>[] {
+function listColumns(planYear: number): ItemColumn<Renewed>[] {
   const toShare = (row: Renewed) => {
     const [increase, before] = [findIncrease(row), row.quote?.renewal?.previous.netPremium];
     return increase === undefined || !before ? undefined : Math.round((10_000 * increase) / before) / 10_000;
@@ -261,20 +258,20 @@ function listColumns(planYear: number, today: string): ItemColumn<Renewed>[] {
     { title: 'Remarks', value: (row) => listRemarks(row).join(' ') || undefined },
     { title: 'Your notes', value: ({ client }) => client.notes || undefined },
     groupColumn,
-    toAdviceColumn(today),
+    adviceColumn,
     { title: 'Enrolled in', value: (row) => findActivePolicy(row)?.planName },
     { title: 'Enrolled plan ID', value: (row) => findHiosId(findActivePolicy(row)?.planId ?? '') },
   ];
 }
 
-export function toRenewalSheets(renewals: Renewals, today = findToday()): Sheet[] {
+export function toRenewalSheets(renewals: Renewals): Sheet[] {
   const { book, rows } = renewals;
   const problems = listProblems(renewals);
   return [
-    toSheet('Renewals', listColumns(book.planYear, today), rows),
+    toSheet('Renewals', listColumns(book.planYear), rows),
     toSheet(
       'Work list',
-      listWorkColumns(book.planYear, today),
+      listWorkColumns(book.planYear),
       listAllGroups(rows).flatMap((group) => group.rows),
     ),
     ...(problems.length > 0 ? [toSheet('Problems', [{ title: 'Problem', value: String }], problems)] : []),

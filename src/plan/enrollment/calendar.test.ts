@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { findCalendar } from './calendar.ts';
+import { findCalendar, listStarts } from './calendar.ts';
 import { findShoppingYear } from './days.ts';
 
 const on = (today, household = {}) => findCalendar(today, { state: 'TX', ...household });
@@ -69,4 +69,10 @@ test('open enrollment can outlast the 60 days after a loss', () => {
 test('people shop for the next year from October on', () => {
   const days = ['2026-09-30T23:59', '2026-10-01T00:00', '2027-01-10T00:00'];
   expect(days.map((day) => findShoppingYear(new Date(day)))).toEqual([2026, 2027, 2027]);
+});
+
+test('the starts to choose from run from this month to December, and from October to next January', () => {
+  expect(listStarts('2027-09-30')).toEqual(['2027-09-01', '2027-10-01', '2027-11-01', '2027-12-01']);
+  expect(listStarts('2027-10-01')).toEqual(['2027-10-01', '2027-11-01', '2027-12-01', '2028-01-01']);
+  expect(listStarts('2026-12-27')).toHaveLength(13);
 });

@@ -10,7 +10,7 @@ import {
   lossDays,
   type Right,
 } from './chances.ts';
-import { addDays, type Day, toNextMonth, toYear } from './days.ts';
+import { addDays, countDays, type Day, toNextMonth, toYear } from './days.ts';
 import { hasOwnExchange } from './exchanges.ts';
 
 export interface Enrolling {
@@ -29,14 +29,16 @@ export interface Enrolling {
 }
 
 export type Calendar = Facts & (Dated | Undated);
+export type DatedCalendar = Facts & Dated;
 
 interface Facts {
   readonly today: Day;
   /** The first day of coverage, and so of the prices. It is January 1 if no month of the plan year is left. */
   readonly start: Day;
-  /** The open enrollment for the following plan year, which may have begun. */
+  /** The next chance for the following plan year, which may have begun. */
   readonly nextYear: Chance;
   readonly loss: Loss | undefined;
+  readonly isTribal: boolean;
 }
 
 /** Enrolling from `opens` through `deadline` buys `start`. */
@@ -59,6 +61,7 @@ export interface Loss {
   readonly lastCoveredDay: Day;
   /** The last of the 60 days after it. */
   readonly lastDay: Day;
+  readonly isOver: boolean;
   /** A job's plan need not take anyone later. */
   readonly lastDayForJob: Day;
   /** Whether coverage that has not ended yet will leave a gap before the start. */
@@ -74,16 +77,16 @@ const jobDays = 30;
 
 /** @param today by the household's own clock, because deadlines end at its midnight */
 export function findCalendar(today: Day, household: Enrolling): Calendar {
-  const { state, coverageEnds = '', planYear = findPlanYear(today, household) } = household;
+  const { state, coverageEnds = '', isTribal = false, planYear = findPlanYear(today, household) } = household;
   const isInYear = (day: Day | undefined) => day !== undefined && toYear(day) === planYear;
-  const all = listChances(household, planYear).filter(
-    ({ opens, deadline }) => opens <= deadline && today <= deadline,
-  );
-  const chances = all.filter(({ start }) => isInYear(start)).sort(byMerit(today));
+  const all = listChances(today, household, planYear);
+  const chances = all.filter(({ start }) => isInYear(start));
   const earliest = chances.find(({ start }) => start > coverageEnds) ?? chances[0];
   const start = [household.start, earliest?.start, toNextMonth(today)].find(isInYear) ?? `${planYear}-01-01`;
-  const [nextYear] = listOpenEnrollment(state, planYear + 1);
-  const facts = { today, start, nextYear, loss: findLoss(today, household, start) };
+  const later = listChances(today, { ...household, losesPlan: false }, planYear + 1);
+  const nextYear =
+    later.find((each) => toYear(each.start) > planYear) ?? listOpenEnrollment(state, planYear + 1)[0];
+  const facts = { today, start, nextYear, isTribal, loss: findLoss(today, household, start) };
   if (toYear(today) > planYear) return { ...facts, status: 'year-over' };
   if (earliest === undefined) return { ...facts, status: 'closed' };
   const chance = chances.find((each) => each.start === start);
@@ -100,24 +103,31 @@ function findPlanYear(today: Day, { start, coverageEnds }: Enrolling): number {
   return day === undefined ? toYear(today) + (today.slice(5) >= '11-01' ? 1 : 0) : toYear(day);
 }
 
-const listChances = ({ state, coverageEnds, losesPlan, isTribal }: Enrolling, planYear: number): Chance[] => [
-  ...(coverageEnds === undefined ? [] : listAroundLoss('lost-coverage', coverageEnds)),
-  ...listOpenEnrollment(state, planYear),
-  ...(losesPlan ? listAroundLoss('lost-plan', `${planYear - 1}-12-31`) : []),
-  ...(isTribal ? listMonthly('tribal', `${planYear - 1}-12-01`, `${planYear}-12-31`) : []),
-];
+/** Returns those that have not passed, the best first. */
+function listChances(today: Day, household: Enrolling, planYear: number): Chance[] {
+  const { state, coverageEnds, losesPlan, isTribal } = household;
+  return [
+    ...(coverageEnds === undefined ? [] : listAroundLoss('lost-coverage', coverageEnds)),
+    ...listOpenEnrollment(state, planYear),
+    ...(losesPlan ? listAroundLoss('lost-plan', `${planYear - 1}-12-31`) : []),
+    ...(isTribal ? listMonthly('tribal', `${planYear - 1}-12-01`, `${planYear}-12-31`) : []),
+  ]
+    .filter(({ opens, deadline }) => opens <= deadline && today <= deadline)
+    .sort(byMerit(today));
+}
 
 /** Open enrollment needs no proof, so its deadline is named as long as it buys the same start as these. */
 const fallbacks: readonly Right[] = ['lost-plan', 'tribal'];
 
-/** The earliest start comes first, and for the same start, the surest way to get it. */
+/** The earliest start comes first, and for the same start, the soonest and surest way to get it. */
 function byMerit(today: Day) {
-  const toDoubt = ({ opens, isAssumed, right }: Chance) =>
-    (today < opens ? 4 : 0) + (isAssumed ? 2 : 0) + (fallbacks.includes(right) ? 1 : 0);
+  const toWait = ({ opens }: Chance) => Math.max(countDays(today, opens), 0);
+  const toDoubt = ({ isAssumed, right }: Chance) => (isAssumed ? 2 : fallbacks.includes(right) ? 1 : 0);
   return (a: Chance, b: Chance) =>
-    Date.parse(a.start) - Date.parse(b.start) ||
+    countDays(b.start, a.start) ||
+    toWait(a) - toWait(b) ||
     toDoubt(a) - toDoubt(b) ||
-    Date.parse(b.deadline) - Date.parse(a.deadline);
+    countDays(a.deadline, b.deadline);
 }
 
 /** Follows the chances as far as one leads to the next without a break. */
@@ -132,11 +142,13 @@ function findLastDay(day: Day, chances: readonly Chance[]): Day {
 function findLoss(today: Day, { state, coverageEnds }: Enrolling, start: Day): Loss | undefined {
   if (coverageEnds === undefined) return undefined;
   const lastDay = addDays(coverageEnds, lossDays);
-  const isLonger = today > lastDay && !hasOwnExchange(state, toYear(start));
+  const isOver = today > lastDay;
+  const isLonger = isOver && !hasOwnExchange(state, toYear(start));
   const longer = isLonger ? listAroundLoss('lost-coverage', coverageEnds, medicaidDays) : [];
   return {
     lastCoveredDay: coverageEnds,
     lastDay,
+    isOver,
     lastDayForJob: addDays(coverageEnds, jobDays),
     hasGapAhead: today <= coverageEnds && addDays(coverageEnds, 1) < start,
     ifMedicaid: longer.find(({ deadline }) => today <= deadline),
@@ -145,3 +157,22 @@ function findLoss(today: Day, { state, coverageEnds }: Enrolling, start: Day): L
 
 /** Whether no plan of the year can be chosen without a new life event. */
 export const isClosed = ({ status }: Calendar): boolean => status === 'closed' || status === 'year-over';
+
+/** Whether the household should now enroll for the following plan year instead. */
+export const isTimeForNextYear = ({ status, today, nextYear }: Calendar): boolean =>
+  status === 'closed' && nextYear.opens <= today;
+
+/** For plans whose dates someone else sets, such as an employer. */
+export const withoutDates = (calendar: Calendar): Calendar =>
+  calendar.status === 'year-over'
+    ? calendar
+    : { ...calendar, status: 'unknown', right: undefined, deadline: undefined };
+
+/** Returns the starts to choose from: this month to December of the household's plan year, and from October next January. */
+export function listStarts(today: Day, coverageEnds: Day | undefined): Day[] {
+  const year = findPlanYear(today, { state: '', coverageEnds });
+  const last = today >= `${year}-10-01` ? `${year + 1}-01-01` : `${year}-12-01`;
+  const starts: Day[] = [];
+  for (let day = `${today.slice(0, 7)}-01`; day <= last; day = toNextMonth(day)) starts.push(day);
+  return starts;
+}

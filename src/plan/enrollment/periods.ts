@@ -6,16 +6,15 @@
  * (4th Cir. No. 26-1938) was undecided on November 5, 2026, the date of the latest report that this table rests on.
  * The rows are from public reports that cite the sources named with them, not from those sources themselves.
  */
-import { hasOwnExchange } from './exchanges.ts';
 
-/** A day of the calendar, as `2027-01-15`. */
-export type Day = string;
+import type { Day } from './days.ts';
+import { hasOwnExchange } from './exchanges.ts';
 
 export interface Period {
   readonly firstDay: Day;
   readonly lastDay: Day;
-  /** The last day for coverage from January 1, if it is known. Later choices begin on February 1 (45 CFR 155.410(f)). */
-  readonly lastDayForJanuary?: Day;
+  /** The last day for coverage from January 1. Later choices begin on February 1 (45 CFR 155.410(f)). */
+  readonly lastDayForJanuary: Day;
   /** Where the exchange publishes these dates. */
   readonly source: string;
 }

@@ -1,7 +1,7 @@
 import { losesPlan } from '../renewal/switching.ts';
 import { isSubsidized, needsCoverage } from '../subsidy/applicants.ts';
 import type { Quote, QuoteRequest } from '../types.ts';
-import { type Calendar, type Enrolling, findCalendar } from './calendar.ts';
+import { type Calendar, type Enrolling, findCalendar, withoutDates } from './calendar.ts';
 import type { Day } from './days.ts';
 
 /** What a household says about its dates. A request has neither. */
@@ -28,8 +28,5 @@ export function findQuoteCalendar(
       renewal?.carriedOver?.tribalMembers !== undefined ||
       request.people.some((person) => person.isTribalMember && needsCoverage(person)),
   });
-  // An employer sets its own dates.
-  return request.market === 'small-group'
-    ? { ...calendar, status: 'unknown', right: undefined, deadline: undefined }
-    : calendar;
+  return request.market === 'small-group' ? withoutDates(calendar) : calendar;
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'bun:test';
 import { makeDrugData, statin } from '../drugs/drugs.fixture.ts';
+import { findQuoteCalendar } from '../enrollment/quote-calendar.ts';
 import { toYearCosts } from '../expected/year-costs.ts';
 import { ask, makePlan } from '../market.fixture.ts';
 import { conclude } from '../renewal/conclusion.ts';
@@ -120,7 +121,8 @@ test('a saving in care names the months', () => {
   const { request, quote } = askRenewal([plan('A1', 560), plan('B1', 560, better)], {
     effectiveDate: '2027-02-01',
   });
-  expect(describeConclusion(conclude(request, quote), quote, '2026-12-27').title).toMatch(
-    /^Switching saves about \$[\d,]+ for February to December, counting care\.$/,
-  );
+  expect(
+    describeConclusion(conclude(request, quote), quote, findQuoteCalendar('2026-12-27', request, quote))
+      .title,
+  ).toMatch(/^Switching saves about \$[\d,]+ for February to December, counting care\.$/);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { findCoverageStart } from '../enrollment/coverage-start.ts';
+import { findCalendar } from '../enrollment/calendar.ts';
 import { ask } from '../market.fixture.ts';
 import { plans } from './by-income.fixture.ts';
 import { findSituation, looksMonthly } from './situation.ts';
@@ -15,27 +15,47 @@ test('a small income looks monthly, unless the request states both', () => {
   expect(requests.map(looksMonthly)).toEqual([true, false, false, false, false]);
 });
 
-const loss = findCoverageStart('OH', new Date('2026-12-27T12:00'), '2026-12-31');
+const open = findCalendar('2026-12-27', { state: 'OH' });
+const loss = findCalendar('2026-12-27', { state: 'OH', coverageEnds: '2026-12-31' });
+const closed = findCalendar('2027-03-01', { state: 'OH' });
+const noCredit = { age: 55, isCreditEligible: false };
 const jobOffer = { employee: 0, employeePremium: 50 };
 
 test.each([
   [{ income: 18_000, jobOffer }, loss, { kind: 'program', programs: ['medicaid'], isOpenAllYear: true }],
-  [{ income: 18_000, people: [{ age: 70 }] }, undefined, { kind: 'program', isOpenAllYear: false }],
+  [{ income: 18_000, people: [{ age: 70 }] }, open, { kind: 'program', isOpenAllYear: false }],
+  [{ income: 18_000, people: [{ age: 8 }, { age: 40, needsCoverage: false }] }, open, { kind: 'program' }],
+  [{ income: 45_000, people: [{ age: 8 }, { age: 40 }] }, open, { kind: 'picks' }],
+  [{}, loss, { kind: 'losing-coverage' }],
+  [{}, closed, { kind: 'closed' }],
+  [{ jobOffer }, loss, { kind: 'job-offer', offer: { isEveryone: true, isAdvised: true } }],
   [
-    { income: 18_000, people: [{ age: 8 }, { age: 40, needsCoverage: false }] },
-    undefined,
-    { kind: 'program' },
+    { income: 60_000, jobOffer: { employee: 0, employeePremium: 450 } },
+    open,
+    { offer: { isAdvised: false } },
   ],
-  [{ income: 45_000, people: [{ age: 8 }, { age: 40 }] }, undefined, { kind: 'picks' }],
-  [{ jobOffer }, loss, { kind: 'losing-coverage', deadline: '2026-12-31', offer: { isEveryone: true } }],
+  [
+    { people: [noCredit], income: 24_000 },
+    open,
+    { kind: 'no-credit', costlyPremium: 600, needsClinic: true },
+  ],
+  [{ people: [noCredit], income: 200_000 }, open, { kind: 'no-credit', needsClinic: false }],
+  [{ people: [noCredit, { age: 40 }] }, open, { kind: 'two-policies' }],
+  [
+    { people: [noCredit, noCredit, { age: 21 }], income: 58_000 },
+    open,
+    { kind: 'costly', needsClinic: true },
+  ],
+  [{ people: [{ age: 40 }, { age: 40, needsCoverage: false }] }, open, { mayHaveOffer: true }],
+  [{ people: [{ age: 40 }, { age: 8, needsCoverage: false }] }, open, { mayHaveOffer: false }],
   [
     { jobOffer, income: 85_000, people: [{ age: 40 }, { age: 40 }] },
-    undefined,
+    open,
     { kind: 'job-offer', offer: { people: [0], isEveryone: false } },
   ],
-  [{ income: 63_000 }, undefined, { kind: 'near-limit' }],
+  [{ income: 63_000 }, open, { kind: 'near-limit' }],
   [{ coverage: 'dental' }, loss, { kind: 'picks' }],
-])('the first case that applies to %j', (given, start, situation) => {
+])('the first case that applies to %j', (given, calendar, situation) => {
   const request = { people: [{ age: 40 }], income: 40_000, ...given };
-  expect(findSituation(request, ask(plans, request, { state: 'OH' }), start)).toMatchObject(situation);
+  expect(findSituation(request, ask(plans, request, { state: 'OH' }), calendar)).toMatchObject(situation);
 });

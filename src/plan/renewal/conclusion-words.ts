@@ -1,7 +1,10 @@
 /** A renewal's conclusion in two lines of English, for a broker's list and the terminal. */
 import { toLongDay } from '../../lib/days.ts';
+import { join } from '../../lib/sentences.ts';
 import { toDollars } from '../care/cost-sharing.ts';
 import { nameMonths } from '../care/months.ts';
+import { type Calendar, isClosed } from '../enrollment/calendar.ts';
+import { toShownId } from '../id.ts';
 import { splitName } from '../plan-name.ts';
 import { programNames } from '../subsidy/program-names.ts';
 import type { QuoteItem } from '../types.ts';
@@ -24,19 +27,14 @@ export interface Lines {
 /** From here on, a difference in the monthly premium is large. */
 export const largeAmount = 50;
 
-const join = (...sentences: (string | false | undefined)[]): string => sentences.filter(Boolean).join(' ');
-
-/**
- * @param today such as `2026-11-27`
- * @param names of the request's people, where they are known
- */
+/** @param names of the request's people, where they are known */
 export function describeConclusion(
   conclusion: Conclusion,
   quote: RenewalQuote,
-  today: string,
+  calendar: Calendar,
   names: readonly string[] = [],
 ): Lines {
-  const { title, text } = describeAdvice(conclusion, quote, today, names);
+  const { title, text } = describeAdvice(conclusion, quote, calendar, names);
   return { title, text: join(text, ...conclusion.assumed.map(({ code }) => assumptions[code])) };
 }
 
@@ -48,14 +46,15 @@ const assumptions: Readonly<Record<string, string>> = {
 function describeAdvice(
   conclusion: Conclusion,
   quote: RenewalQuote,
-  today: string,
+  calendar: Calendar,
   names: readonly string[],
 ): Lines {
   const { kind, option, medicare, lostCredit, changes } = conclusion;
   const { renewal } = quote;
   const plan = option && describeOption(option);
-  const saving = describeSaving(conclusion);
-  const toMedicare = medicare.length > 0 ? describeMedicare(conclusion, quote, today, names) : undefined;
+  const saving = describeSaving(conclusion, calendar);
+  const toMedicare =
+    medicare.length > 0 ? describeMedicare(conclusion, quote, calendar.today, names) : undefined;
   const toCredit = lostCredit && describeLostCredit(lostCredit);
   const [change, ...otherChanges] = changes.map((each) => describeChange(each, quote));
   const ending = losesPlan(renewal) && 'The plan ends, too.';
@@ -69,7 +68,9 @@ function describeAdvice(
     case 'insurer-leaves':
     case 'plan-ends':
       return {
-        title: describeReplacement(option),
+        title: isClosed(calendar)
+          ? 'Their plan has ended, and a new one takes a life event.'
+          : describeReplacement(option),
         text: join(plan, saving, toMedicare?.title, toCredit?.title, nearMiss, change, ...otherChanges),
       };
     case 'medicare':
@@ -109,7 +110,7 @@ function describeAdvice(
 
 /** Such as `Silver Simple from Oscar, $104`. */
 export function namePlan({ planName, objectId, issuer }: QuoteItem, premium: number | undefined): string {
-  const [name] = splitName(planName ?? objectId);
+  const [name] = splitName(planName ?? toShownId(objectId));
   const [brand = ''] = issuer?.split(' ') ?? [];
   const from = name.toLowerCase().includes(brand.toLowerCase()) ? '' : ` from ${issuer}`;
   return `${name}${from}${premium === undefined ? '' : `, ${toDollars(premium)}`}`;
@@ -128,14 +129,18 @@ function describeOption({ item, premium, losses, heldDeductible }: Option): stri
 const namePeriod = ({ months }: QuoteItem): string =>
   months === undefined ? 'a year' : `for ${nameMonths(months)}`;
 
-function describeSaving({ saving, option, savingIgnoresMedicare }: Conclusion): string | undefined {
+function describeSaving(
+  { saving, option, savingIgnoresMedicare }: Conclusion,
+  calendar: Calendar,
+): string | undefined {
   if (saving === undefined || option === undefined) return undefined;
   if (saving.kind === 'drug') return 'Their plan does not cover a costly drug.';
   const switching = option.isOtherLevel ? `Switching to ${nameLevel(option.item)}` : 'Switching';
+  const saves = isClosed(calendar) ? 'takes a life event, and would save' : 'saves';
   const caveat = savingIgnoresMedicare ? ', but less once Medicare starts' : '';
   return saving.kind === 'premium'
-    ? `${switching} saves ${toDollars(saving.amount)} a month.`
-    : `${switching} saves about ${toDollars(saving.amount)} ${namePeriod(option.item)}, counting care${caveat}.`;
+    ? `${switching} ${saves} ${toDollars(saving.amount)} a month.`
+    : `${switching} ${saves} about ${toDollars(saving.amount)} ${namePeriod(option.item)}, counting care${caveat}.`;
 }
 
 function describeStaying({ cheaper }: Conclusion): string {

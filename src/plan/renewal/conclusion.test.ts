@@ -1,6 +1,7 @@
 import { expect, test } from 'bun:test';
 import { keepsDrugs } from '../drugs/changes.ts';
 import { makeDrugData, statin, thinner } from '../drugs/drugs.fixture.ts';
+import { findCalendar } from '../enrollment/calendar.ts';
 import { conclude, isFromCurrentServer } from './conclusion.ts';
 import { describeConclusion } from './conclusion-words.ts';
 import { findMedicareDates } from './medicare.ts';
@@ -12,7 +13,12 @@ const listed = ({ renewal }) => renewal.alternatives.map(({ rules, item }) => [i
 function tell(now, request = {}, more = {}) {
   const { request: sent, quote } = askRenewal(now, request, more);
   const conclusion = conclude(sent, quote, more.birthDates);
-  const lines = describeConclusion(conclusion, quote, more.today ?? '2026-11-27', more.names);
+  const lines = describeConclusion(
+    conclusion,
+    quote,
+    findCalendar(more.today ?? '2026-11-27', quote),
+    more.names,
+  );
   return { ...conclusion, ...lines, quote };
 }
 

@@ -33,6 +33,10 @@ export const parameters = {
   hasExemption: personal,
   isTribalMember: personal,
   hasNoProgram: personal,
+  // `no` if those who get no tax credit had none in the year of the current plan, either.
+  losesCredit: personal,
+  // One of `policies`, instead of the advised one.
+  policy: personal,
   county: household,
   zipCode: household,
   age: household,
@@ -81,8 +85,6 @@ export const parameters = {
   group: choice,
   // Private, and left out even of a link that includes the income.
   clientName: {},
-  // The export says that those who get no tax credit had one in the year of the current plan.
-  losesCredit: personal,
 
   // Market position.
   market: choice,

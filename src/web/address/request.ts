@@ -1,4 +1,6 @@
 /** Converts a shopper into a quote request, for both the finder and saved clients. */
+
+import { type Policy, policies } from '../../plan/quote/policy.ts';
 import type { QuotePerson } from '../../plan/types.ts';
 import type { Query } from './query.ts';
 import { hasCare, readShopper, type ShopperPerson } from './shopper.ts';
@@ -7,6 +9,8 @@ import { hasCare, readShopper, type ShopperPerson } from './shopper.ts';
 export function toHouseholdRequest(query: Query, isMedical = true) {
   const { people, income, monthlyIncome, jobOffer, householdSize, hasExemption } = readShopper(query);
   const [county, zipCode] = [query.get('county'), query.get('zipCode')];
+  // Nearly everyone with a Marketplace plan and a qualifying income has had a credit.
+  const losesCredit = query.has('currentPlan') && !query.has('losesCredit', 'no');
   return {
     ...(county && { county }),
     ...(zipCode && { zipCode }),
@@ -15,9 +19,18 @@ export function toHouseholdRequest(query: Query, isMedical = true) {
     ...(jobOffer && { jobOffer }),
     ...(householdSize !== undefined && { householdSize }),
     ...(hasExemption && { hasCatastrophicExemption: true }),
-    people: people.map((person) => toPerson(person, isMedical, query.has('losesCredit'))),
+    people: people.map((person) => toPerson(person, isMedical, losesCredit)),
   };
 }
+
+export const toKindRequest = (query: Query) =>
+  ({
+    coverage: query.get('kind') === 'dental' ? 'dental' : 'medical',
+    market: query.get('kind') === 'small-group' ? 'small-group' : 'individual',
+  }) as const;
+
+export const readPolicy = (query: Query): Policy | undefined =>
+  policies.find((name) => query.has('policy', name));
 
 function toPerson(entered: ShopperPerson, isMedical: boolean, losesCredit: boolean): QuotePerson {
   const {

@@ -1,7 +1,7 @@
 /** Reads and writes the shopper in the page's parameters. `parameters.ts` says which are public. */
 
 import { careYearLabels } from '../../plan/care/care-years.ts';
-import type { Day } from '../../plan/enrollment/periods.ts';
+import type { Day } from '../../plan/enrollment/days.ts';
 import { fromCents, toCents } from '../../plan/money.ts';
 import type { Care, CareYearName, Prescription, QuotePerson, QuoteRequest } from '../../plan/types.ts';
 import type { Name } from './parameters.ts';

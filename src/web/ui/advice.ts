@@ -1,9 +1,9 @@
 /** The sentences of a renewal's conclusion that the finder and a broker's proposal share. They decide nothing. */
 
 import { toDollars } from '../../plan/care/cost-sharing.ts';
+import { type Calendar, isClosed } from '../../plan/enrollment/calendar.ts';
 import type { Conclusion } from '../../plan/renewal/conclusion.ts';
 import type { Loss, Option } from '../../plan/renewal/option.ts';
-import type { Switching } from '../../plan/renewal/switching.ts';
 import { type Text, t } from '../messages/language.ts';
 import { describePeriod } from './period.ts';
 
@@ -22,20 +22,23 @@ export function nameOption({ rules }: Option): string {
   return rule === undefined ? t('Lower cost, no more risk') : t(ruleTexts[rule]);
 }
 
-export function describeSaving(conclusion: Conclusion, { status }: Switching): string | undefined {
+export function describeSaving(
+  conclusion: Conclusion,
+  calendar: Calendar,
+  toPeriod = describePeriod,
+): string | undefined {
   const { saving, option, savingIgnoresMedicare } = conclusion;
   if (saving === undefined) return undefined;
   if (saving.kind === 'drug') return t('Your plan does not cover a costly drug of yours.');
   const amount = toDollars(saving.amount);
   if (saving.kind === 'premium')
-    return status === 'over'
+    return isClosed(calendar)
       ? t('Switching would save you {amount} a month.', { amount })
       : t('Switching saves you {amount} a month.', { amount });
-  const values = { amount, period: describePeriod(option?.item.months ?? 12) };
-  const total =
-    status === 'over'
-      ? t('Switching would save about {amount} {period}.', values)
-      : t('Switching saves you about {amount} {period}.', values);
+  const values = { amount, period: toPeriod(option?.item.months ?? 12) };
+  const total = isClosed(calendar)
+    ? t('Switching would save about {amount} {period}.', values)
+    : t('Switching saves you about {amount} {period}.', values);
   return savingIgnoresMedicare
     ? `${total} ${t('The saving is smaller if Medicare starts before the year ends.')}`
     : total;

@@ -5,7 +5,7 @@ import { toYearCosts, type YearCosts } from '../../plan/expected/year-costs.ts';
 import type { QuoteItem } from '../../plan/types.ts';
 import { t } from '../messages/language.ts';
 import { Amounts } from './band.tsx';
-import { describePeriod } from './period.ts';
+import { describeTotal } from './period.ts';
 
 /** Returns the end of the scale for these plans' bars. Its midpoint is a round number, too. */
 export function toScale(items: readonly QuoteItem[]): number {
@@ -59,7 +59,7 @@ export function CostBar(props: {
           <Amounts
             of={t('Expected {amount} {period}', {
               ...expected,
-              period: describePeriod(costs.months, 'short'),
+              period: describeTotal(costs.months),
             })}
           />
         </span>{' '}

@@ -1,49 +1,94 @@
-/** The deadline for enrolling, in words. */
+/** A household's calendar, in words. */
 import { toMonthAndDay } from '../../lib/days.ts';
-import { findEnrollment, findShoppingYear } from '../../plan/enrollment/enrollment.ts';
-import type { Day } from '../../plan/enrollment/periods.ts';
+import { join } from '../../lib/sentences.ts';
+import { type Calendar, type DatedCalendar, isTimeForNextYear } from '../../plan/enrollment/calendar.ts';
+import type { Chance } from '../../plan/enrollment/chances.ts';
+import { type Day, toYear } from '../../plan/enrollment/days.ts';
 import { say, t } from '../messages/language.ts';
+import type { Headline } from './band.tsx';
 import { findExchange, type StateAndYear } from './exchange.ts';
 
 /** Such as `January 15`. */
 export const toDayName = (day: Day, month: 'long' | 'short' = 'long'): string =>
   toMonthAndDay(new Date(day), say.language, month);
 
-/**
- * Returns one line, such as `Enroll by January 15 for coverage from February 1.` Without a state, it has the dates of
- * HealthCare.gov and says that they hold in most states. Without a year, it is about the one that people shop for now.
- */
-export function describeDeadline(market: StateAndYear = {}, now = new Date()): string {
-  const { state, planYear: year = findShoppingYear(now) } = market;
-  const enrollment = findEnrollment(state ?? '', year, now);
-  const qualify = (text: string) => (state === undefined ? t('In most states: {text}', { text }) : text);
-  switch (enrollment.status) {
+export const describeChance = ({ deadline, start }: Chance): string =>
+  t('Enroll by {day} for coverage from {start}.', { day: toDayName(deadline), start: toDayName(start) });
+
+export function describeDeadline(calendar: Calendar, { state }: StateAndYear): Headline {
+  const year = toYear(calendar.start);
+  switch (calendar.status) {
+    case 'open':
     case 'not-begun':
-      return qualify(
-        t('Open enrollment runs from {first} to {last}.', {
-          first: toDayName(enrollment.firstDay),
-          last: toDayName(enrollment.lastDay),
-        }),
-      );
-    case 'open': {
-      const { deadline, coverageStart } = enrollment;
-      const day = toDayName(deadline);
-      return qualify(
-        coverageStart === undefined
-          ? t('Enroll by {day}.', { day })
-          : t('Enroll by {day} for coverage from {start}.', { day, start: toDayName(coverageStart) }),
-      );
-    }
-    case 'over':
-      return qualify(
-        t(
-          'Open enrollment for {year} is over, so enrolling takes a life event. Medicaid and CHIP are open all year.',
-          { year },
-        ),
-      );
+      return { title: describeChance(calendar), text: describeDated(calendar) };
+    case 'other-start':
+      return {
+        title: t('Coverage from {start} takes a life event.', { start: toDayName(calendar.start) }),
+        text: calendar.instead.isAssumed
+          ? undefined
+          : `${t('Without one:')} ${describeChance(calendar.instead)}`,
+      };
+    case 'closed':
+      return describeClosed(calendar, state);
     case 'year-over':
-      return `${t('Plan year {year} is over', { year })}.`;
+      return {
+        title: `${t('Plan year {year} is over', { year })}.`,
+        text: t('Its plans are no longer for sale.'),
+      };
     case 'unknown':
-      return t('Check the deadline at {site}.', { site: findExchange({ state, planYear: year }).name });
+      return {
+        title: t('Check the deadline at {site}.', { site: findExchange({ state, planYear: year }).name }),
+        text: t('We have no confirmed dates for this state and year.'),
+      };
   }
+}
+
+function describeDated(calendar: DatedCalendar): string {
+  const { status, opens, loss } = calendar;
+  return join(
+    status === 'not-begun' && t('You can apply from {day}.', { day: toDayName(opens) }),
+    loss?.hasGapAhead &&
+      t('Plans start on the first of a month, so you may be uninsured after {day}.', {
+        day: toDayName(loss.lastCoveredDay),
+      }),
+    describeAfter(calendar),
+  );
+}
+
+function describeAfter({ right, deadline, lastDay, isTribal }: DatedCalendar): string {
+  if (isTribal)
+    return t('Members of a federally recognized tribe can enroll through the Marketplace in any month.');
+  if (deadline < lastDay)
+    return t('You can still enroll until {day}, but may start later.', { day: toDayName(lastDay) });
+  return right === 'open-enrollment'
+    ? t('After that, enrolling takes a life event.')
+    : t('That is the last of your 60 days to enroll.');
+}
+
+function describeClosed(calendar: Calendar, state: string | undefined): Headline {
+  const { today, start, nextYear, loss } = calendar;
+  const year = toYear(nextYear.start);
+  if (isTimeForNextYear(calendar))
+    return {
+      title: t('It’s time to enroll for {year}.', { year }),
+      text: join(
+        nextYear.isAssumed
+          ? t('Check the deadline at {site}.', { site: findExchange({ state, planYear: year }).name })
+          : describeChance(nextYear),
+        today < start && t('Coverage from {start} takes a life event.', { start: toDayName(start) }),
+      ),
+    };
+  const values = { year, day: toDayName(nextYear.opens) };
+  const opens = nextYear.isAssumed
+    ? t('Otherwise, enrollment for {year} usually opens by {day}.', values)
+    : t('Otherwise, enrollment for {year} opens {day}.', values);
+  return loss?.ifMedicaid
+    ? {
+        title: t('If you lost Medicaid or CHIP, you have 90 days.'),
+        text: join(describeChance(loss.ifMedicaid), opens),
+      }
+    : {
+        title: t('Enrolling now takes a life event.'),
+        text: join(t('Losing other coverage is one.'), opens),
+      };
 }

@@ -2,13 +2,15 @@
 import { toMonthName } from '../../lib/days.ts';
 import { say, t } from '../messages/language.ts';
 
-/** Follows an amount: `a year`, `from July to December`, or on a card `Jul–Dec`. */
-export function describePeriod(months = 12, form: 'long' | 'short' = 'long'): string {
+/** Follows an amount: `a year`, or `from July to December`. */
+export function describePeriod(months = 12): string {
   if (months === 12) return t('a year');
-  const [first, last] = [toMonthName(12 - months, say.language, form), toMonthName(11, say.language, form)];
-  if (months === 1) return t('in {last}', { last });
-  return form === 'short' ? `${first}–${last}` : t('from {first} to {last}', { first, last });
+  const [first, last] = [toMonthName(12 - months, say.language), toMonthName(11, say.language)];
+  return months === 1 ? t('in {last}', { last }) : t('from {first} to {last}', { first, last });
 }
+
+/** Takes the place of the period where a heading has named the months. */
+export const describeTotal = (months = 12): string => (months === 12 ? t('a year') : t('in total'));
 
 /** The heading above the bars of a quote's plans. */
 export const titleCosts = (months = 12): string =>

@@ -11,7 +11,7 @@ import { Amounts } from './band.tsx';
 import { CostBar } from './cost-bar.tsx';
 import { Term, toMetalTerm, toPlanTypeTerm } from './glossary.tsx';
 import { toPremium } from './parts.tsx';
-import { describePeriod } from './period.ts';
+import { describeTotal } from './period.ts';
 
 /** A row names the price of a doctor visit if the quote's `services` have this one. */
 export const doctorVisit = 'primary-care';
@@ -140,7 +140,7 @@ function NoBar({ item }: { readonly item: QuoteItem }) {
   const texts = [
     t('Premiums {amount} {period}', {
       amount: toDollars((item.months ?? 12) * item.netPremium),
-      period: describePeriod(item.months, 'short'),
+      period: describeTotal(item.months),
     }),
     lacksSpecialtyDrug(item)
       ? t('No total, because a costly drug is not covered')

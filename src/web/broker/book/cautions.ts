@@ -1,6 +1,7 @@
 /** What else a proposal must say: above the plans if it could change a decision, and otherwise in the small print. */
 
 import { groupBy } from '../../../lib/group-by.ts';
+import { join, type Sentence } from '../../../lib/sentences.ts';
 import { revealingNotes } from '../../../people-files/book/report.ts';
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import type { Change } from '../../../plan/renewal/conclusion.ts';
@@ -8,16 +9,8 @@ import type { Note } from '../../../plan/types.ts';
 import { say, t, toList } from '../../messages/language.ts';
 import { describeLoss } from '../../ui/advice.ts';
 import { noteShortYear } from '../../ui/period.ts';
-import {
-  type Case,
-  describeMedicare,
-  isBeforeCredit,
-  join,
-  nameItem,
-  type Sentence,
-  type Shown,
-  toDate,
-} from './letter.ts';
+import { noteSplit } from '../../ui/policy.ts';
+import { type Case, describeMedicare, isBeforeCredit, nameItem, type Shown, toDate } from './letter.ts';
 
 function describeChange(change: Change, { quote: { renewal, subsidy, planYear } }: Case): Sentence {
   switch (change) {
@@ -86,6 +79,7 @@ export function listCautions(clientCase: Case): string {
       t(
         'Our estimate differs from what you pay now. Confirm your income and household with us before you rely on these prices.',
       ),
+    ...noteSplit(clientCase.request, quote),
     clientCase.hasIchra &&
       t('These prices are before your employer’s ICHRA allowance, and without a tax credit.'),
     declining &&

@@ -1,5 +1,4 @@
 import { useEffect, useState } from 'preact/hooks';
-import { findToday } from '../../../lib/days.ts';
 import { describeClient } from '../../../people-files/book/groups.ts';
 import type { Renewed } from '../../../people-files/book/renew-book.ts';
 import { listRemarks } from '../../../people-files/book/report.ts';
@@ -18,6 +17,7 @@ import { NameField } from '../../ui/print/name-field.tsx';
 import { changeClient, removeClients } from '../clients/changes.ts';
 import {
   findContact,
+  findEarlierCredit,
   findQuery,
   findYear,
   listConflicts,
@@ -153,7 +153,7 @@ function Advice({
   readonly row: Renewed;
   readonly planYear: number;
 }) {
-  const { title, text } = describeClient(row, findToday());
+  const { title, text } = describeClient(row);
   const year = findYear(client);
 
   const remarks = [
@@ -200,7 +200,7 @@ function Actions({
   const found = {
     ...(!hasPlanId(query) && { currentPlan: row?.request?.currentPlan ?? '' }),
     ...(row?.quote && { county: row.quote.county }),
-    ...(listed?.losesCredit && { losesCredit: 'yes' }),
+    ...findEarlierCredit(client),
   };
   const asSaved = parseQuery(saved?.query);
   const remove = () => {

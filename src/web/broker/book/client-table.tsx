@@ -1,5 +1,4 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { findToday } from '../../../lib/days.ts';
 import {
   describeClient,
   findGroup,
@@ -171,7 +170,7 @@ function Row({
   const [name, href] = [nameClient(client), toHref({ client: client.id })];
   const { phone, language, notes } = findContact(client);
   const ages = row.client.household?.people.map(({ age }) => age);
-  const { title, text: whole } = describeClient(row, findToday());
+  const { title, text: whole } = describeClient(row);
   // Unless it is why the client is in the group, two words in the premium's cell say it.
   const [contradiction] = listContradictions(row);
   const text =

@@ -39,7 +39,7 @@ async function take(lines, corrections) {
   return {
     stored,
     rows: renewals.rows.toSorted((one, other) => one.client.row - other.client.row),
-    workbook: JSON.stringify(toRenewalSheets(renewals, today)),
+    workbook: JSON.stringify(toRenewalSheets(renewals)),
   };
 }
 

@@ -1,4 +1,5 @@
 import { afterEach, expect, test } from 'bun:test';
+import { findQuoteCalendar } from '../../../plan/enrollment/quote-calendar.ts';
 import { conclude } from '../../../plan/renewal/conclusion.ts';
 import { askRenewal, plan } from '../../../plan/renewal/renewal.fixture.ts';
 import { spanish } from '../../messages/catalog.fixture.ts';
@@ -14,7 +15,14 @@ const [own, cheap, costly] = [plan('A1', 600), plan('B1', 500), plan('B1', 700)]
 function write(plans, given = {}, { today = '2026-11-27', birthDates = [], ...more } = {}) {
   const { request, quote } = askRenewal(plans, given, more);
   const conclusion = quote.renewal && conclude(request, quote, birthDates);
-  const client = { request, quote, conclusion, names: ['Al', 'Nora'], today };
+  const client = {
+    request,
+    quote,
+    conclusion,
+    names: ['Al', 'Nora'],
+    today,
+    calendar: findQuoteCalendar(today, request, quote),
+  };
   const shown = listPlans(client);
   const { title, lead } = openLetter(client);
   const step = describeNextStep(client, { agent: 'Robin', phone: '713-555-0100' });
@@ -81,10 +89,10 @@ test.each(Object.keys(cases))('the case %s has the same amounts in Spanish', (na
 
 test.each([
   ['2026-12-15', [own, cheap], /0100 by December 15\. .* renews at \$600/],
-  ['2026-12-16', [own, cheap], /0100 by January 15\. A new plan cannot start in January/],
+  ['2026-12-16', [own, cheap], /0100 by January 15\. .* February 1\. Keep paying/],
   ['2026-12-31', [cheap], /0100 by December 31\. .* start on January 1\./],
-  ['2027-01-01', [cheap], /0100 by March 1\. Your plan ended/],
-  ['2027-01-16', [own, cheap], /0100\. Open enrollment for 2027 is over/],
+  ['2027-01-01', [cheap], /0100 by January 15\. .* February 1\. Your plan ended/],
+  ['2027-01-16', [own, cheap], /0100\. Enrolling now takes a life event/],
 ])('the next step on %s', (today, plans, step) => {
   expect(write(plans, {}, { today }).step).toMatch(step);
 });

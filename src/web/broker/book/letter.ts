@@ -1,14 +1,18 @@
 /** What a proposal tells a client first, in the language of the page. The amounts are those of the renewal's conclusion. */
 
 import { toLongDay } from '../../../lib/days.ts';
+import { join, type Sentence } from '../../../lib/sentences.ts';
 import { listContradictions, listRenewalContradictions } from '../../../people-files/book/groups.ts';
 import type { Renewed } from '../../../people-files/book/renew-book.ts';
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
+import type { Calendar } from '../../../plan/enrollment/calendar.ts';
+import { toYear } from '../../../plan/enrollment/days.ts';
+import { toShownId } from '../../../plan/id.ts';
 import { splitName } from '../../../plan/plan-name.ts';
 import type { Conclusion } from '../../../plan/renewal/conclusion.ts';
 import type { NewToMedicare } from '../../../plan/renewal/medicare.ts';
 import type { Option } from '../../../plan/renewal/option.ts';
-import { findQuoteSwitching, losesPlan, type Switching } from '../../../plan/renewal/switching.ts';
+import { losesPlan } from '../../../plan/renewal/switching.ts';
 import type { Quote, QuoteItem, QuoteRequest, Renewal } from '../../../plan/types.ts';
 import { say, type Text, t } from '../../messages/language.ts';
 import { describePremium, describeSaving, describeStaying, nameOption, ruleTexts } from '../../ui/advice.ts';
@@ -23,8 +27,7 @@ export interface Case {
   readonly names: readonly string[];
   /** Such as `2026-11-27`. */
   readonly today: string;
-  /** The last day of other coverage. */
-  readonly coverageEnds?: string | undefined;
+  readonly calendar: Calendar;
   /** Whether their policy for the new year was canceled, so that nothing renews by itself. */
   readonly isCanceled?: boolean;
   /** Whether the export has a premium or a credit that is far from the calculated one. */
@@ -35,15 +38,15 @@ export interface Case {
 
 /** Returns undefined for a client without a quote. */
 export function toCase(row: Renewed, today: string): Case | undefined {
-  const { client, request, quote, conclusion, canceled, declining } = row;
-  if (request === undefined || quote === undefined) return undefined;
+  const { client, request, quote, calendar, conclusion, canceled, declining } = row;
+  if (request === undefined || quote === undefined || calendar === undefined) return undefined;
   return {
     request,
     quote,
     conclusion,
     names: client.members.map(({ name }) => name),
     today,
-    coverageEnds: client.coverageEnds,
+    calendar,
     isCanceled: canceled !== undefined,
     isContradicted: [...listContradictions(row), ...listRenewalContradictions(row)].length > 0,
     hasIchra: client.ichra !== undefined && !quote.subsidy?.credit,
@@ -51,18 +54,12 @@ export function toCase(row: Renewed, today: string): Case | undefined {
   };
 }
 
-export type Sentence = string | false | undefined;
-
-export const join = (...sentences: Sentence[]): string => [...new Set(sentences)].filter(Boolean).join(' ');
-
 export const toDate = (today: string): Date => new Date(`${today}T12:00`);
-
-export const findTiming = ({ request, quote, today }: Case): Switching =>
-  findQuoteSwitching(request, quote, toDate(today));
 
 export const isBeforeCredit = ({ subsidy }: Quote): boolean => subsidy?.credit === undefined;
 
-export const nameItem = ({ planName, objectId }: QuoteItem): string => splitName(planName ?? objectId)[0];
+export const nameItem = ({ planName, objectId }: QuoteItem): string =>
+  splitName(planName ?? toShownId(objectId))[0];
 
 const pickTexts = {
   ...ruleTexts,
@@ -163,8 +160,12 @@ function describeOpening(
   const premium =
     describePremium(conclusion) ??
     (before !== undefined && t('You pay {amount} a month now.', { amount: toDollars(before) }));
-  const [offer, saving] = [describeOption(conclusion), describeSaving(conclusion, findTiming(clientCase))];
-  const ends = t('Your plan ends December 31.');
+  const [offer, saving] = [describeOption(conclusion), describeSaving(conclusion, clientCase.calendar)];
+  const ends = t(
+    toYear(clientCase.today) > renewal.previous.planYear
+      ? 'Your plan ended December 31.'
+      : 'Your plan ends December 31.',
+  );
   const choice = join(losesPlan(renewal) && ends, premium, saving, offer);
   switch (kind) {
     case 'program':

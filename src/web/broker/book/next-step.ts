@@ -1,12 +1,13 @@
 /** What a proposal asks the client to do, and by when. */
 
+import { join } from '../../../lib/sentences.ts';
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
-import { findCoverageStart } from '../../../plan/enrollment/coverage-start.ts';
-import type { Switching } from '../../../plan/renewal/switching.ts';
+import { toYear } from '../../../plan/enrollment/days.ts';
+import { losesPlan } from '../../../plan/renewal/switching.ts';
 import { t } from '../../messages/language.ts';
 import { describeDeadline, toDayName } from '../../ui/deadline.ts';
 import { findExchange } from '../../ui/exchange.ts';
-import { type Case, findTiming, join, toDate } from './letter.ts';
+import type { Case } from './letter.ts';
 
 interface Contact {
   readonly agent: string;
@@ -21,27 +22,33 @@ function askToCall({ agent, phone }: Contact, day: string | undefined): string {
     : t('Next step: {call} by {day}.', { call, day: toDayName(day) });
 }
 
-function describeTiming({ status }: Switching, { quote, today, isCanceled }: Case): string | undefined {
-  const site = findExchange(quote).name;
-  switch (status) {
-    case 'in-time':
-      return undefined;
-    case 'before-loss':
-      return t('Because your plan ends, a plan that you choose by then can usually start on January 1.');
-    case 'after-loss':
-      return t('Your plan ended December 31. Check whether {site} picked a new one for you.', { site });
-    case 'late':
-      return quote.renewal && !isCanceled
-        ? t('A new plan cannot start in January, so keep paying for yours until it does.')
-        : t('It is too late for coverage in January.');
-    case 'over':
-    case 'unknown':
-      return describeDeadline(quote, toDate(today));
+function describeTiming({ calendar, quote, isCanceled }: Case): string {
+  const { today, deadline, start } = calendar;
+  const isLost = losesPlan(quote.renewal);
+  const ended =
+    isLost &&
+    toYear(today) === quote.planYear &&
+    t('Your plan ended December 31. Check whether {site} picked a new one for you.', {
+      site: findExchange(quote).name,
+    });
+  if (deadline === undefined) {
+    const { title, text } = describeDeadline(calendar, quote);
+    return join(title, text, ended);
   }
+  return join(
+    t('A plan that you choose by then can start on {start}.', { start: toDayName(start) }),
+    quote.renewal &&
+      !isLost &&
+      !isCanceled &&
+      !start.endsWith('-01-01') &&
+      t('Keep paying for your plan until then.'),
+    calendar.status === 'not-begun' && t('You can apply from {day}.', { day: toDayName(calendar.opens) }),
+    ended,
+  );
 }
 
 export function describeNextStep(clientCase: Case, contact: Contact) {
-  const { quote, conclusion } = clientCase;
+  const { quote, conclusion, calendar } = clientCase;
   const renews =
     conclusion?.now !== undefined &&
     !clientCase.isCanceled &&
@@ -58,24 +65,9 @@ export function describeNextStep(clientCase: Case, contact: Contact) {
   const checkCare = t(
     'Have a list of your doctors and drugs ready, because another plan may not cover the same ones.',
   );
-  const { reason, earliest, deadline } = findCoverageStart(
-    quote.state,
-    toDate(clientCase.today),
-    clientCase.coverageEnds,
-  );
-  if (reason === 'losing-coverage')
-    return {
-      title: askToCall(contact, deadline),
-      text: join(
-        t('Because your other coverage ends, a plan that you choose by then can start on {start}.', {
-          start: toDayName(earliest),
-        }),
-        checkCare,
-      ),
-    };
-  const switching = findTiming(clientCase);
+  const isInTime = calendar.deadline !== undefined && calendar.start.endsWith('-01-01');
   return {
-    title: askToCall(contact, switching.deadline),
-    text: join(describeTiming(switching, clientCase), checkCare, switching.status === 'in-time' && renews),
+    title: askToCall(contact, calendar.deadline),
+    text: join(describeTiming(clientCase), checkCare, isInTime && renews),
   };
 }

@@ -42,6 +42,13 @@ interface Props {
   readonly lastOpened: number | undefined;
 }
 
+/** For clients without a special enrollment period. */
+function describeUsual(state: string, planYear: number): string {
+  const calendar = findCalendar(findToday(), { state, planYear });
+  const { title, text } = describeDeadline(calendar, { state });
+  return calendar.status === 'open' ? title : `${title} ${text}`;
+}
+
 function describeDaysLeft(deadline: Day): string {
   const days = countDays(findToday(), deadline);
   return days === 0 ? 'That is today.' : `${count(days, 'day')} left.`;
@@ -50,7 +57,7 @@ function describeDaysLeft(deadline: Day): string {
 /** @param calls those that are not done */
 function describeDeadlines({ book: { planYear }, entries }: Work, calls: readonly Entry[]): string {
   const states = [...new Set(entries.flatMap(({ row }) => row.quote?.state ?? []))];
-  const [text = '', other] = new Set(states.map((state) => describeDeadline({ state, planYear })));
+  const [text = '', other] = new Set(states.map((state) => describeUsual(state, planYear)));
   const calendar = findCalendar(findToday(), { state: states[0] ?? '', planYear });
   const usual = other === undefined && calendar.status === 'open' ? calendar.deadline : undefined;
   const deadlines = calls.flatMap(({ row }) => findCallDeadline(row) ?? []).sort();
@@ -247,7 +254,7 @@ function Tools({ open, importing, work: { value: work } }: Props) {
       {work && (
         <DownloadButton
           fileName={`renewals-${list.planYear}`}
-          toSheets={() => toRenewalSheets(toRenewals(work), findToday())}
+          toSheets={() => toRenewalSheets(toRenewals(work))}
         />
       )}
     </aside>

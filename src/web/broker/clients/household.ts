@@ -2,7 +2,7 @@
 import type { Book, Client, Household } from '../../../people-files/book/read-book.ts';
 import { findShoppingYear } from '../../../plan/enrollment/days.ts';
 import { parseObjectId } from '../../../plan/id.ts';
-import { hasHousehold, parseQuery, type Query, toQuery } from '../../address/query.ts';
+import { type Changes, hasHousehold, parseQuery, type Query, toQuery } from '../../address/query.ts';
 import { toHouseholdRequest } from '../../address/request.ts';
 import { defaultCare, readAges, readShopper, toLaterIncome, writeShopper } from '../../address/shopper.ts';
 import {
@@ -57,6 +57,12 @@ function readHousehold(query: Query): Household {
     ...toHouseholdRequest(query),
     ...(previousIncome !== undefined && query.has('currentPlan') && { previousIncome }),
   };
+}
+
+/** If an export rules out someone's credit, it also says whether they have one today. */
+export function findEarlierCredit({ listed }: Sources): Changes {
+  if (!parseQuery(listed?.query).has('getsNoCredit')) return {};
+  return { losesCredit: listed?.losesCredit ? 'yes' : 'no' };
 }
 
 export function findSavedYear({ query, savedOn, planYear }: Saved): number {
@@ -166,7 +172,7 @@ export function toClient(client: SavedClient, planYear: number): Client {
     remarks: [...(ofThisYear?.remarks ?? []), ...describeConflicts(client, planYear)],
     planId: query.get('currentPlan') ?? '',
     coverageEnds: readShopper(query).coverageEnds,
-    ...(problems.length === 0 && { household: readHousehold(query) }),
+    ...(problems.length === 0 && { household: readHousehold(toQuery(findEarlierCredit(client), query)) }),
     problems,
   };
 }

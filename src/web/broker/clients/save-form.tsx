@@ -9,7 +9,7 @@ import { navigate } from '../../navigation/location.ts';
 import { Band } from '../../ui/band.tsx';
 import { Field } from '../../ui/field.tsx';
 import { findNamesakes, saveHousehold } from './changes.ts';
-import { findClient, findQuery, findSavedYear, nameClient } from './household.ts';
+import { findClient, findEarlierCredit, findQuery, findSavedYear, nameClient } from './household.ts';
 import type { Saved } from './list.ts';
 import { StorageFault } from './list-notes.tsx';
 import type { OpenList } from './use-list.ts';
@@ -39,8 +39,19 @@ export function SaveForm(props: {
     const isOpened = opened !== undefined && nameClient(opened) === name;
     const question = `Replace the household of ${name}? Cancel saves a second client of this name.`;
     const known = isOpened ? opened : namesake && !other && confirm(question) ? namesake : undefined;
+    // What the export says about today's credit is not a change by the broker.
+    const isListed = isOpened && 'losesCredit' in findEarlierCredit(opened);
     const household = toQuery(
-      { view: '', page: '', plan: '', client: '', clientName: '', losesCredit: '', group: '' },
+      {
+        view: '',
+        page: '',
+        plan: '',
+        client: '',
+        clientName: '',
+        policy: '',
+        group: '',
+        ...(isListed && { losesCredit: '' }),
+      },
       query,
     );
     let saved: Saved = { query: `${household}`, savedOn: findToday() };

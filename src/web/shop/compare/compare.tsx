@@ -9,12 +9,12 @@ import { GlossaryButton } from '../../ui/glossary.tsx';
 import { useHelpFor } from '../../ui/help.tsx';
 import { Link, Loaded, useTitle } from '../../ui/parts.tsx';
 import { useAgency } from '../../ui/print/agency.ts';
-import { toLoss } from '../enroll/loss.ts';
 import { NextStep } from '../enroll/next-step.tsx';
 import { CopyLink } from '../finder/copy-link.tsx';
 import { AddIncome } from '../finder/income.tsx';
 import { OfferNotes } from '../finder/notes.tsx';
 import { findOffer, findRenewal, listExchangeIds, readKind } from '../finder/quotes.ts';
+import { readCalendar } from '../finder/start-date.ts';
 import { BackLink } from '../plan/back-link.tsx';
 import { OutsideBox } from '../plan/prices.tsx';
 import { Warnings } from '../plan/warnings.tsx';
@@ -94,7 +94,7 @@ function Comparison(
           <NextStep
             quote={quote}
             to={{ view: 'enroll', plan: verdict?.named?.id ?? '', compare: choices }}
-            deadline={toLoss(query, quote, renewal)?.deadline}
+            calendar={readCalendar(query, quote)}
           />
         )}
       </div>

@@ -1,8 +1,8 @@
 import { isDrugNote } from '../../../plan/drugs/notes.ts';
+import type { Calendar } from '../../../plan/enrollment/calendar.ts';
 import { isMinor } from '../../../plan/expected/notes.ts';
 import { toYearCosts } from '../../../plan/expected/year-costs.ts';
 import type { AssumptionCode } from '../../../plan/quote/note-codes.ts';
-import { isYearOver } from '../../../plan/quote/source.ts';
 import type { Quote, Renewal } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { readShopper } from '../../address/shopper.ts';
@@ -15,9 +15,9 @@ import type { Agency } from '../../ui/print/agency.ts';
 import { NextStep, Paper } from '../../ui/print/paper.tsx';
 import { SbcLinks } from '../../ui/print/sbc-links.tsx';
 import { listDrugChanges } from '../drugs/words.ts';
-import { type Loss, toLoss } from '../enroll/loss.ts';
 import { listAssumptions } from '../finder/notes.tsx';
 import { readKind } from '../finder/quotes.ts';
+import { readCalendar } from '../finder/start-date.ts';
 import { describeShopper } from '../finder/summary.ts';
 import { Warnings } from '../plan/warnings.tsx';
 import { type Compared, toShortName } from './compared.ts';
@@ -105,7 +105,7 @@ export function Proposal(props: ProposalProps) {
           />
         </div>
         {quote && readKind(query) !== 'small-group' && (
-          <Enroll quote={quote} agency={agency} loss={toLoss(query, quote, renewal)} />
+          <Enroll quote={quote} agency={agency} calendar={readCalendar(query, quote)} />
         )}
       </Paper>
       {props.isComplete && (
@@ -155,18 +155,19 @@ function Bars({ plans, verdict, renewal }: ProposalProps) {
 function Enroll({
   quote,
   agency,
-  loss,
+  calendar,
 }: {
   readonly quote: Quote;
   readonly agency: Agency;
-  readonly loss: Loss | undefined;
+  readonly calendar: Calendar;
 }) {
-  if (isYearOver(quote.planYear, new Date())) return null;
+  if (calendar.status === 'year-over') return null;
+  const { title, text } = describeDeadline(calendar, quote);
   const { name, phone } = findExchange(quote);
   const helpPhone = agency.phone || phone;
   return (
-    <NextStep title={loss?.title ?? describeDeadline(quote)}>
-      {loss?.text} {t('Check that your doctors and drugs are covered, and apply at {site}.', { site: name })}{' '}
+    <NextStep title={title}>
+      {text} {t('Check that your doctors and drugs are covered, and apply at {site}.', { site: name })}{' '}
       {helpPhone && `${t('Help:')} ${helpPhone}`}
     </NextStep>
   );

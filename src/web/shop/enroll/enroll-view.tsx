@@ -1,4 +1,5 @@
-import { findShoppingYear } from '../../../plan/enrollment/enrollment.ts';
+import { findShoppingYear } from '../../../plan/enrollment/days.ts';
+import { findPeriod } from '../../../plan/enrollment/periods.ts';
 import { isQuoted, type Query } from '../../address/query.ts';
 import { useLoaded } from '../../api.ts';
 import { t } from '../../messages/language.ts';
@@ -13,7 +14,6 @@ import { listMajorNotes, Warnings } from '../plan/warnings.tsx';
 import { concludeDeadline } from './deadline.tsx';
 import { Apply, type Step, toStep } from './enroll.tsx';
 import { CheckCare, ReadyList } from './get-ready.tsx';
-import { findLoss } from './loss.ts';
 
 /** How to enroll in the `plan` of the address, or without one, where the shopper lives. */
 export function EnrollView({ query }: { readonly query: Query }) {
@@ -28,25 +28,24 @@ async function load(query: Query, signal: AbortSignal): Promise<Step> {
     const quote = isQuoted(query)
       ? await quoteShopper(query, { ...toRequest(query), limit: 0 }, signal)
       : undefined;
-    return toStep(quote ?? { planYear: findShoppingYear(new Date()) }, await findLoss(query, quote, signal));
+    return toStep(query, quote ?? { planYear: findShoppingYear(new Date()) });
   }
   const offer = await findOffer(query, id, signal);
-  const [loss, plan] = await Promise.all([
-    findLoss(query, offer?.quote, signal),
-    readShopperPlan(offer?.item.objectId ?? id, signal),
-  ]);
-  return toStep(offer?.quote ?? plan, loss, plan, offer);
+  const plan = await readShopperPlan(offer?.item.objectId ?? id, signal);
+  return toStep(query, offer?.quote ?? plan, plan, offer);
 }
 
 function Steps({ query, step }: { readonly query: Query; readonly step: Step }) {
-  const { market, plan, offer, enrollment } = step;
+  const { market, plan, offer, calendar } = step;
+  const { state, planYear } = market;
+  const period = state && planYear ? findPeriod(state, planYear) : undefined;
   useHelpFor(market);
-  const conclusion = enrollment
-    ? (step.loss ?? concludeDeadline(market, enrollment))
+  const conclusion = calendar
+    ? concludeDeadline(calendar, market)
     : { title: t('This plan has no open enrollment deadline.') };
   const band = <Band lead={<BackLink />} {...conclusion} />;
-  if (enrollment?.status === 'year-over') {
-    const { name, url } = findExchange({ state: market.state });
+  if (calendar?.status === 'year-over') {
+    const { name, url } = findExchange({ state });
     return (
       <>
         {band}
@@ -87,10 +86,10 @@ function Steps({ query, step }: { readonly query: Query; readonly step: Step }) 
               <ReadyList />
             </div>
           )}
-          {enrollment && 'source' in enrollment && (
+          {calendar && period && (
             <small>
               {t('Deadlines can change.')}{' '}
-              <OutLink href={enrollment.source}>
+              <OutLink href={period.source}>
                 {t('See the dates at {site}', { site: findExchange(market).name })}
               </OutLink>
             </small>

@@ -1,8 +1,10 @@
 /** The next step: until when to enroll, where, and what to look for. */
-import { type Enrollment, findEnrollment } from '../../../plan/enrollment/enrollment.ts';
+
+import { type Calendar, withoutDates } from '../../../plan/enrollment/calendar.ts';
 import { splitVariant, toShownId } from '../../../plan/id.ts';
 import { findKind } from '../../../plan/kind.ts';
 import type { Plan } from '../../../plan/types.ts';
+import type { Query } from '../../address/query.ts';
 import { t } from '../../messages/language.ts';
 import { site, siteName } from '../../site.ts';
 import { findExchange, type StateAndYear } from '../../ui/exchange.ts';
@@ -10,10 +12,10 @@ import { Contact, PhoneLink } from '../../ui/help.tsx';
 import { Note } from '../../ui/note.tsx';
 import { OutLink } from '../../ui/parts.tsx';
 import type { QuotedPlan } from '../finder/quotes.ts';
+import { readCalendar } from '../finder/start-date.ts';
 import { noteCovered, toPremiumFigure } from '../plan/figures.ts';
 import { concludeDeadline, OtherWays } from './deadline.tsx';
 import { CheckCare, ReadyList } from './get-ready.tsx';
-import type { Loss } from './loss.ts';
 
 export interface Step {
   readonly market: StateAndYear;
@@ -23,27 +25,25 @@ export interface Step {
   readonly seller: 'exchange' | 'insurer' | 'employer';
   readonly isDental: boolean;
   /** Undefined for a plan that is sold all year. */
-  readonly enrollment: Enrollment | undefined;
-  /** Replaces the deadline of `enrollment`. */
-  readonly loss: Loss | undefined;
+  readonly calendar: Calendar | undefined;
 }
 
-export function toStep(market: StateAndYear, loss: Loss | undefined, plan?: Plan, offer?: QuotedPlan): Step {
+export function toStep(query: Query, market: StateAndYear, plan?: Plan, offer?: QuotedPlan): Step {
   const { market: kind, variant, isDental = false } = plan === undefined ? {} : findKind(plan);
   const seller = kind === 'small-group' ? 'employer' : variant === '00' ? 'insurer' : 'exchange';
   const { state, planYear } = market;
-  const dated = planYear === undefined ? undefined : findEnrollment(state ?? '', planYear, new Date());
-  const step = { market, plan, offer, seller, isDental, loss } as const;
-  if (dated?.status === 'year-over') return { ...step, enrollment: dated };
-  if (seller === 'employer' || (seller === 'insurer' && isDental)) return { ...step, enrollment: undefined };
-  return { ...step, enrollment: (state !== undefined && dated) || { status: 'unknown' } };
+  const calendar = readCalendar(query, { state: state ?? '', planYear });
+  const step = { market, plan, offer, seller, isDental } as const;
+  const isSoldAllYear = seller === 'employer' || (seller === 'insurer' && isDental);
+  if (isSoldAllYear && calendar.status !== 'year-over') return { ...step, calendar: undefined };
+  return { ...step, calendar: state && planYear ? calendar : withoutDates(calendar) };
 }
 
 /** The whole step as one card, for a plan's page. After the plan year, there is none. */
 export function HowToEnroll({ step }: { readonly step: Step }) {
-  const { market, plan, enrollment } = step;
-  if (enrollment?.status === 'year-over') return null;
-  const deadline = step.loss ?? (enrollment && concludeDeadline(market, enrollment));
+  const { market, plan, calendar } = step;
+  if (calendar?.status === 'year-over') return null;
+  const deadline = calendar && concludeDeadline(calendar, market);
   return (
     <section class="enroll card part" aria-labelledby="enroll">
       <h2 id="enroll">{t('How to enroll')}</h2>
@@ -66,7 +66,7 @@ export function HowToEnroll({ step }: { readonly step: Step }) {
 
 /** Where to apply, for which plan, and whom to call. */
 export function Apply({ step }: { readonly step: Step }) {
-  const { market, plan, offer, seller, enrollment } = step;
+  const { market, plan, offer, seller, calendar } = step;
   const exchange = findExchange(market);
   const isOnExchange = seller === 'exchange';
   const where = {
@@ -76,9 +76,7 @@ export function Apply({ step }: { readonly step: Step }) {
   };
   return (
     <>
-      {step.loss === undefined && (enrollment?.status === 'over' || enrollment?.status === 'unknown') && (
-        <OtherWays market={market} />
-      )}
+      {calendar && calendar.deadline === undefined && <OtherWays market={market} />}
       <p>
         {plan ? where[seller] : t('Apply at {site}, and choose your plan there.', { site: exchange.name })}
       </p>

@@ -1,5 +1,5 @@
-import { type Enrollment, findEnrollment } from '../../../plan/enrollment/enrollment.ts';
-import type { Day } from '../../../plan/enrollment/periods.ts';
+import { type Calendar, isTimeForNextYear } from '../../../plan/enrollment/calendar.ts';
+import { type Day, toYear } from '../../../plan/enrollment/days.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Changes } from '../../address/query.ts';
 import { say, t } from '../../messages/language.ts';
@@ -17,23 +17,17 @@ import { Link, OutLink } from '../../ui/parts.tsx';
 export function NextStep(props: {
   readonly quote: Pick<Quote, 'state' | 'planYear'>;
   readonly to: Changes;
-  /** Replaces the deadline of open enrollment, as for someone whose plan ends. */
-  readonly deadline?: Day | undefined;
+  readonly calendar: Calendar;
 }) {
-  const { state, planYear } = props.quote;
-  const enrollment = findEnrollment(state, planYear, new Date());
+  const { calendar } = props;
   const exchange = findExchange(props.quote);
   useHelpFor(props.quote);
   const phone = site.phone ?? exchange.phone;
-  const { deadline } = props;
-  const title =
-    deadline === undefined || enrollment.status === 'not-begun'
-      ? toTitle(enrollment, planYear)
-      : t('Enroll by {day}', { day: toShortDay(deadline) });
+  const title = toTitle(calendar);
   return (
     <aside class="card next row" aria-label={t('Next step')}>
       <p>
-        <b>{enrollment.status === 'unknown' ? <OutLink href={exchange.url}>{title}</OutLink> : title}</b>
+        <b>{calendar.status === 'unknown' ? <OutLink href={exchange.url}>{title}</OutLink> : title}</b>
         <small>
           {/* Only the exchange's help is known to be free. */}
           {site.phone === undefined ? t('Free help:') : t('Help:')}{' '}
@@ -44,8 +38,8 @@ export function NextStep(props: {
           )}
         </small>
       </p>
-      {enrollment.status !== 'year-over' && (
-        <Link class="button go" to={props.to}>
+      {calendar.status !== 'year-over' && (
+        <Link class="button go" to={isTimeForNextYear(calendar) ? { ...props.to, plan: '' } : props.to}>
           {t('How to enroll')}
         </Link>
       )}
@@ -54,16 +48,20 @@ export function NextStep(props: {
 }
 
 /** Each title is short enough to fit next to the button on a small phone. */
-function toTitle(enrollment: Enrollment, year: number): string {
-  switch (enrollment.status) {
+function toTitle(calendar: Calendar): string {
+  const { start, nextYear, loss } = calendar;
+  switch (calendar.status) {
     case 'not-begun':
-      return t('Opens {day}', { day: toShortDay(enrollment.firstDay) });
+      return t('Opens {day}', { day: toShortDay(calendar.opens) });
     case 'open':
-      return t('Enroll by {day}', { day: toShortDay(enrollment.deadline) });
-    case 'over':
-      return t('Deadline has passed');
+      return t('Enroll by {day}', { day: toShortDay(calendar.deadline) });
+    case 'closed':
+      if (isTimeForNextYear(calendar)) return t('Enroll now for {year}', { year: toYear(nextYear.start) });
+      return loss?.ifMedicaid ? t('Check the deadline') : t('Needs a life event');
+    case 'other-start':
+      return t('Needs a life event');
     case 'year-over':
-      return t('Plan year {year} is over', { year });
+      return t('Plan year {year} is over', { year: toYear(start) });
     case 'unknown':
       return t('Check the deadline');
   }

@@ -1,117 +1,178 @@
 /** The notes of a quote that a household has to act on. */
 
+import type { VNode } from 'preact';
+import { join } from '../../../lib/sentences.ts';
+import { toYear } from '../../../plan/enrollment/days.ts';
+import { findNote } from '../../../plan/quote/policy.ts';
 import type { Situation } from '../../../plan/quote/situation.ts';
-import { isYearOver } from '../../../plan/quote/source.ts';
 import { medicareAge } from '../../../plan/subsidy/programs.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { readShopper } from '../../address/shopper.ts';
 import { say, t } from '../../messages/language.ts';
 import { navigate, toHref } from '../../navigation/location.ts';
-import { toDayName } from '../../ui/deadline.ts';
+import type { Headline } from '../../ui/band.tsx';
+import { describeChance, describeDeadline } from '../../ui/deadline.ts';
 import { Note } from '../../ui/note.tsx';
 import { OutLink } from '../../ui/parts.tsx';
+import { openSheet } from '../../ui/sheet.tsx';
 import { findApplication } from '../enroll/exchanges.ts';
 import { concludeIncome } from '../income/conclusion.ts';
-import { IncomeNote } from '../income/income-note.tsx';
+import { ClinicLink, IncomeNote } from '../income/income-note.tsx';
+import { describeSharedNotes } from './card-notes.ts';
 import { AddIncome } from './income.tsx';
 import { describeFictional, findNoPlans, isUrgent, listDataWarnings } from './notes.tsx';
-import { Programs } from './programs.tsx';
-import { describeUnknownPlan, readKind } from './quotes.ts';
-import { concludeOffer } from './situation.ts';
-import { chooseStart, readStart, toYear } from './start-date.ts';
+import { PolicyNote } from './policy-note.tsx';
+import { NoProgramNote, ProgramNote, WorkRequirement } from './programs.tsx';
+import { describeUnknownPlan, readKind, toRequest } from './quotes.ts';
+import { concludeSecond } from './situation.ts';
+import { readCalendar } from './start-date.ts';
 
-export function Advice(props: {
+interface Result {
   readonly query: Query;
   readonly quote: Quote;
   readonly situation: Situation;
-  /** Whether the page's headline already describes the situation. */
-  readonly isLeading: boolean;
-}) {
-  const { query, quote, situation, isLeading } = props;
+  /** The page's own, which no note repeats. */
+  readonly headline: Headline;
+  readonly renewal: { readonly conclusion: Headline; readonly warnings: readonly string[] } | undefined;
+}
+
+type Notes = Generator<VNode>;
+
+/** Returns the weightiest first, because only that one stands above the plans. */
+export function listAdvice(result: Result): VNode[] {
+  const hasPlans = !findNoPlans(result.quote);
+  return [
+    ...noteData(result),
+    ...(hasPlans ? notePrices(result) : []),
+    ...notePeople(result),
+    ...(hasPlans ? noteSituation(result) : []),
+    ...noteRest(result),
+  ];
+}
+
+const warn = (text: string) => <Note key={text} text={text} isWarning />;
+
+function* noteData({ quote }: Result): Notes {
+  const later = describeSharedNotes(quote);
+  yield* listDataWarnings(quote.planYear, quote)
+    .filter((text) => !later.includes(text))
+    .map(warn);
+  if (findNote(quote, 'fictional')) yield warn(describeFictional());
+}
+
+/** Why the prices may not be those that the shopper has asked for. */
+function* notePrices({ query, quote, situation: { calendar, split } }: Result): Notes {
+  const isSmallGroup = readKind(query) === 'small-group';
+  const isYearChosen = query.has('planYear') || query.has('currentPlan') || isSmallGroup;
+  const [wanted, year] = [toYear(readCalendar(query, { state: quote.state }).start), quote.planYear];
+  if (!isYearChosen && wanted !== year && calendar.status !== 'year-over')
+    yield warn(t('We do not have the plans for {wanted}. These prices are for {year}.', { wanted, year }));
+  if (isSmallGroup)
+    yield (
+      <Note
+        key="employer"
+        text={t(
+          'Only employers can buy these plans. Premiums are for your household, before the employer’s share.',
+        )}
+      />
+    );
+  if (quote.needsZipCode) yield <ZipCodeQuestion key="zip" county={say.place(quote.countyName)} />;
+  if (query.has('currentPlan') && !quote.renewal) yield warn(describeUnknownPlan());
+  if (findNote(quote, 'no-income')) yield <AddIncome key="income" query={query} quote={quote} />;
+  if (split) yield <PolicyNote key="policy" query={query} quote={quote} split={split} />;
+}
+
+function* notePeople({ query, quote, situation, headline, renewal }: Result): Notes {
+  const { kind, programs, calendar } = situation;
+  const isInHeadline = kind === 'program' && programs.length === 1 && headline !== renewal?.conclusion;
+  for (const code of programs)
+    yield (
+      <ProgramNote
+        key={code}
+        shopper={readShopper(query)}
+        isSplit={situation.split !== undefined}
+        {...{ code, quote, isInHeadline }}
+      />
+    );
+  if (situation.facesWorkRequirement) yield <WorkRequirement key="work" />;
+  if (kind === 'program' && calendar.deadline !== undefined && !programs.includes('medicare'))
+    yield (
+      <Note key="soon" icon="calendar" text={t('Apply soon. If you are turned down, you need a plan.')}>
+        {describeChance(calendar)}
+      </Note>
+    );
+}
+
+/** Each of these can be the headline, if nothing weightier is. */
+function* noteSituation({ query, quote, situation, headline, renewal }: Result): Notes {
+  const { kind, calendar, split } = situation;
+  function* note(other: Headline | undefined): Notes {
+    if (other && other.title !== headline.title) yield warn(join(other.title, other.text));
+  }
+  yield* (renewal?.warnings ?? []).map(warn);
+  if (kind === 'program') return;
+  const income = concludeIncome(quote);
+  yield* note(renewal?.conclusion);
+  if (split?.second.length) yield* note(concludeSecond(toRequest(query), split));
+  yield* note(income);
+  if (income) yield <IncomeNote key="limit" quote={quote} />;
+  // The note for an income below the floor names clinics, too.
+  if (situation.needsClinic && income?.replaces !== 'under-income-floor')
+    yield (
+      <Note key="clinic" text={t('Can’t afford a plan? Community health centers charge by income.')}>
+        <ClinicLink />
+      </Note>
+    );
+  if (situation.mayHaveOffer) yield <OfferQuestion key="offer" />;
+  // Otherwise, the next step's deadline says it all.
+  const { status, right } = calendar;
+  if (status === 'closed' || status === 'other-start' || right === 'tribal' || right === 'lost-coverage')
+    yield* note(describeDeadline(calendar, quote));
+}
+
+function* noteRest({ query, quote, situation: { split, mayHaveOffer } }: Result): Notes {
   const shopper = readShopper(query);
+  yield* describeSharedNotes(quote).map(warn);
+  if (query.has('hasNoProgram')) yield <NoProgramNote key="no-program" shopper={shopper} />;
+  const said = [
+    concludeIncome(quote)?.replaces,
+    split && 'separate-policies',
+    mayHaveOffer && 'needs-no-coverage',
+  ];
+  for (const note of quote.assumptions.filter((each) => isUrgent(each) && !said.includes(each.code)))
+    yield <Note key={note.code} text={withoutCents(say.assumption(note))} />;
   const isNearMedicare = shopper.people.some(
     ({ age }, index) =>
       age >= medicareAge - 1 && quote.people[index]?.isQuoted && quote.people[index].program === 'none',
   );
-  const hasPlans = !findNoPlans(quote);
-  const income = hasPlans ? concludeIncome(quote) : undefined;
-  const said = income?.replaces;
-  const hasProgram = isLeading && situation.kind === 'program';
-  const offer = 'offer' in situation ? situation.offer : undefined;
-  const start = readStart(query, quote.state);
-  const wanted = chooseStart(start, shopper.start);
-  const isYearChosen = query.has('planYear') || query.has('currentPlan') || readKind(query) === 'small-group';
-  return (
-    <>
-      {listDataWarnings(quote.planYear, quote).map((text) => (
-        <Note key={text} text={text} isWarning />
-      ))}
-      {quote.assumptions.some(({ code }) => code === 'fictional') && (
-        <Note text={describeFictional()} isWarning />
-      )}
-      {hasPlans &&
-        !isYearChosen &&
-        toYear(wanted) !== quote.planYear &&
-        !isYearOver(quote.planYear, new Date()) && (
-          <Note
-            text={t('We do not have the plans for {wanted}. These prices are for {year}.', {
-              wanted: toYear(wanted),
-              year: quote.planYear,
-            })}
-            isWarning
-          />
+  if (isNearMedicare)
+    yield (
+      <Note
+        key="near-medicare"
+        text={t(
+          'At 65, most people move to Medicare and no longer get a tax credit. Signing up late can mean a penalty.',
         )}
-      {hasPlans && readKind(query) === 'small-group' && (
-        <Note
-          text={t(
-            'Only employers can buy these plans. Premiums are for your household, before the employer’s share.',
-          )}
-        />
-      )}
-      {quote.needsZipCode && <ZipCodeQuestion county={say.place(quote.countyName)} />}
-      {hasPlans && <AddIncome query={query} quote={quote} />}
-      {hasPlans && query.has('currentPlan') && !quote.renewal && (
-        <Note text={describeUnknownPlan()} isWarning />
-      )}
-      {/* Shown as a note when the headline is about something else. */}
-      {offer && situation.kind !== 'job-offer' && <Note isWarning>{concludeOffer(offer, shopper).text}</Note>}
-      {income && situation.kind === 'losing-coverage' && !offer ? (
-        <Note isWarning>{income.text}</Note>
-      ) : (
-        income && (quote.renewal || isLeading) && <Note text={`${income.title} ${income.text}`} isWarning />
-      )}
-      {said && <IncomeNote quote={quote} />}
-      <Programs
-        shopper={shopper}
-        quote={quote}
-        isInHeadline={hasProgram && situation.programs.length === 1}
-      />
-      {hasProgram && start.loss?.isOver === false && (
-        <Note
-          icon="calendar"
-          text={t('Apply soon. If you are turned down, you have until {day} to enroll in a plan.', {
-            day: toDayName(start.loss.lastDayToEnroll),
-          })}
-        />
-      )}
-      {quote.assumptions
-        .filter((note) => isUrgent(note) && note.code !== said && note !== offer?.note)
-        .map((note) => (
-          <Note key={note.code} text={say.assumption(note)} />
-        ))}
-      {isNearMedicare && (
-        <Note
-          text={t(
-            'At 65, most people move to Medicare and no longer get a tax credit. Signing up late can mean a penalty.',
-          )}
-        >
-          <OutLink href={findApplication('medicare', quote)}>{t('Learn about Medicare')}</OutLink>
-        </Note>
-      )}
-    </>
-  );
+      >
+        <OutLink href={findApplication('medicare', quote)}>{t('Learn about Medicare')}</OutLink>
+      </Note>
+    );
 }
+
+/** These amounts follow from an estimated income. Rounding down keeps a limit such as "at most $493" true. */
+const withoutCents = (text: string): string => text.replaceAll(/(\$[\d,]+)\.\d\d/g, '$1');
+
+const OfferQuestion = () => (
+  <Note
+    text={t(
+      'Is the person you left out covered at work? That job’s offer to the family can end your tax credit.',
+    )}
+  >
+    <button type="button" class="link" aria-haspopup="dialog" onClick={() => openSheet('household')}>
+      {t('Add the job’s offer')}
+    </button>
+  </Note>
+);
 
 function ZipCodeQuestion({ county }: { readonly county: string }) {
   return (

@@ -12,7 +12,7 @@ function read(...items) {
 }
 
 test('a note that every plan has is said once, above the plans', () => {
-  expect(read(first, second)).toEqual([[`For each plan below: ${notes[0].text}`], [], []]);
+  expect(read(first, second)).toEqual([[`For each plan: ${notes[0].text}`], [], []]);
 });
 
 test('a note that only some plans have takes a few words on their cards', () => {

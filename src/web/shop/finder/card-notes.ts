@@ -19,7 +19,7 @@ function listSharedNotes({ items, picks = [], renewal }: Quote): Note[] {
 }
 
 export const describeSharedNotes = (quote: Quote): string[] =>
-  listSharedNotes(quote).map((note) => t('For each plan below: {note}', { note: say.planNote(note) }));
+  listSharedNotes(quote).map((note) => t('For each plan: {note}', { note: say.planNote(note) }));
 
 /** Returns what sets the amounts of one plan apart from those of the others. */
 export function listCardNotes(item: QuoteItem, quote: Quote): string[] {

@@ -6,7 +6,7 @@ import type { Quote, QuoteItem } from '../../../plan/types.ts';
 import { t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
 import type { Headline } from '../../ui/band.tsx';
-import { describePeriod } from '../../ui/period.ts';
+import { describeTotal } from '../../ui/period.ts';
 
 /** From this difference in the worst case, a plan protects "a lot more". */
 const largeDifference = 1_000;
@@ -18,7 +18,7 @@ export function comparePicks(picks: Quote['picks'], isBeforeCredit: boolean): He
   const cheapest = picks?.find(({ lowest }) => lowest.includes('expectedYearlyCost'))?.item;
   const [costs, least] = [first && toYearCosts(first), cheapest && toYearCosts(cheapest)];
   if (!(first && cheapest && costs && least)) return undefined;
-  const [level, period] = [toLevel(first), describePeriod(costs.months)];
+  const [level, period] = [toLevel(first), describeTotal(costs.months)];
   const [more, less] = [costs.expected - least.expected, least.worstCase - costs.worstCase];
   if (less <= 0) {
     const values = {

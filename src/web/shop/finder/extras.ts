@@ -1,9 +1,11 @@
 /** Parts that only some shoppers open. They are a separate script, so that the first results arrive sooner. */
 export { MyDrugs } from '../drugs/my-drugs.tsx';
 export { concludeRenewal } from '../renewal/conclusion.ts';
+export { listRenewalWarnings } from '../renewal/notes.tsx';
 export { RenewalCard } from '../renewal/renewal.tsx';
 export { toRenewing } from '../renewal/renewing.ts';
 export { JobOfferFields } from './job-offer.tsx';
 export { MyCare } from './my-care.tsx';
+export { PeopleFacts } from './people-facts.tsx';
 export { PlanSearch } from './plan-search.tsx';
 export { WhyNotEligible } from './why-not-eligible.tsx';

@@ -5,6 +5,8 @@ import { Field } from '../../ui/field.tsx';
 import { IncomeInput } from './income.tsx';
 import type { Draft } from './person-fields.tsx';
 
+const workingAge = 16;
+
 /** Asks whose job offers health insurance, and at what price. The household's form reads the answers. */
 export function JobOfferFields(props: {
   readonly drafts: readonly Draft[];
@@ -13,6 +15,9 @@ export function JobOfferFields(props: {
   const { drafts, offer } = props;
   const [employee, setEmployee] = useState(offer?.employee ?? -1);
   const people = drafts.flatMap(({ age }, index) => (index === 0 || age !== '' ? { age, index } : []));
+  const workers = people.filter(
+    ({ age, index }) => age === '' || Number(age) >= workingAge || index === employee,
+  );
   const chosen = people.some(({ index }) => index === employee) ? employee : -1;
   const toText = (index: number, age: string) =>
     index < 0
@@ -22,7 +27,7 @@ export function JobOfferFields(props: {
         : t('Yes, the job of person {number}, age {age}', { number: index + 1, age });
   return (
     <fieldset class="job" aria-labelledby="job">
-      {[{ age: '', index: -1 }, ...people].map(({ age, index }) => (
+      {[{ age: '', index: -1 }, ...workers].map(({ age, index }) => (
         <label key={index} class="check">
           <input
             type="radio"

@@ -8,8 +8,9 @@ import { placesCredit } from '../../data-source.tsx';
 import { say, t } from '../../messages/language.ts';
 import { isPublished } from '../../session.ts';
 import { GlossaryButton } from '../../ui/glossary.tsx';
+import { noteSplit } from '../../ui/policy.ts';
 import { describeSharedNotes } from './card-notes.ts';
-import { type QuotedPlan, readKind } from './quotes.ts';
+import { type QuotedPlan, readKind, toRequest } from './quotes.ts';
 import { describeShopper } from './summary.ts';
 
 const urgent: readonly string[] = [
@@ -31,7 +32,7 @@ const urgent: readonly string[] = [
   'unknown-offer',
 ] satisfies AssumptionCode[];
 
-/** Whether a note belongs above the plans, rather than in the fine print. */
+/** Whether a note belongs next to the first plans, rather than in the fine print. */
 export const isUrgent = ({ code }: Note): boolean => urgent.includes(code);
 
 /** Returns the note that the county has no plans at all in the year of a quote. */
@@ -103,6 +104,7 @@ function listMethods(query: Query, quote: Quote): string[] {
     t(
       'The worst case is all premiums plus the out-of-pocket maximum, and the drugs and care that you listed if the plan does not cover them. Other care that is not covered or out of network is extra.',
     ),
+    ...noteSplit(toRequest(query), quote),
     ...texts,
   ];
 }

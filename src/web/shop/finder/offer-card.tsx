@@ -8,7 +8,7 @@ import { toHref } from '../../navigation/location.ts';
 import { Amounts } from '../../ui/band.tsx';
 import { CompareBox, CompareLink } from '../../ui/compared.tsx';
 import { Term, toPriceTerm } from '../../ui/glossary.tsx';
-import { describePeriod } from '../../ui/period.ts';
+import { describeTotal } from '../../ui/period.ts';
 import { doctorVisit, PlanRow } from '../../ui/plan-row.tsx';
 import { listTerms } from '../../ui/service-terms.ts';
 import { openSheet } from '../../ui/sheet.tsx';
@@ -85,7 +85,7 @@ function ListedCare({ item }: { readonly item: QuoteItem }) {
       : 'With only the care that you listed: {amount} {period}';
   return (
     <p class="services">
-      <Amounts of={t(text, { amount: toDollars(yearlyCostAtLeast), period: describePeriod(months) })} />
+      <Amounts of={t(text, { amount: toDollars(yearlyCostAtLeast), period: describeTotal(months) })} />
     </p>
   );
 }

@@ -1,10 +1,11 @@
+import { join } from '../../../lib/sentences.ts';
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { say, t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
 import { Axis, BarKey } from '../../ui/cost-bar.tsx';
-import { noteShortYear } from '../../ui/period.ts';
+import { describePeriod } from '../../ui/period.ts';
 import { concludeIncome } from '../income/conclusion.ts';
 import { OfferCard } from './offer-card.tsx';
 
@@ -32,13 +33,6 @@ export function Picks(props: { readonly query: Query; readonly quote: Quote; rea
       <div class="heading">
         <h2 id="picks">{t(title)}</h2>
         <small>{describeCredit(quote)}</small>
-        {reduced && (
-          <small class="reason">
-            {t('One is {level}, because your income qualifies you for its lower deductible and copays.', {
-              level: describeLevel(reduced),
-            })}
-          </small>
-        )}
       </div>
       <ul class="offers picks">
         {picks.map(({ lowest, item }) => (
@@ -53,12 +47,23 @@ export function Picks(props: { readonly query: Query; readonly quote: Quote; rea
       </ul>
       <Axis scale={scale} />
       <BarKey />
+      {reduced && (
+        <small class="reason">
+          {t('One is {level}, because your income qualifies you for its lower deductible and copays.', {
+            level: describeLevel(reduced),
+          })}
+        </small>
+      )}
     </section>
   );
 }
 
+/** The only place in the results that names the months. */
 export const describeCredit = (quote: Quote): string =>
-  [describePrices(quote), ...noteShortYear(quote.months)].join(' ');
+  join(
+    describePrices(quote),
+    (quote.months ?? 12) < 12 && t('Totals are {period}.', { period: describePeriod(quote.months) }),
+  );
 
 function describePrices(quote: Quote): string {
   const { subsidy, planYear: year } = quote;
@@ -67,9 +72,8 @@ function describePrices(quote: Quote): string {
       year,
       amount: toDollars(subsidy.credit),
     });
+  // The headline or a note says why someone is not eligible.
   const reason =
-    subsidy && !concludeIncome(quote) && !quote.people.some((each) => each.hasAffordableOffer)
-      ? say.subsidy(subsidy)
-      : '';
-  return `${t('These are full prices for {year}.', { year })} ${reason}`;
+    subsidy && subsidy.status !== 'not-eligible' && !concludeIncome(quote) && say.subsidy(subsidy);
+  return join(t('These are full prices for {year}.', { year }), reason);
 }

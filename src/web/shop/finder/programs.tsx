@@ -1,7 +1,10 @@
 /** The people who probably get a public program instead of a plan. */
 import { useState } from 'preact/hooks';
+import { join } from '../../../lib/sentences.ts';
+import { toMoney } from '../../../plan/care/cost-sharing.ts';
 import { programNames } from '../../../plan/subsidy/program-names.ts';
 import { pediatricAgeLimit } from '../../../plan/subsidy/programs.ts';
+import { workIncome } from '../../../plan/subsidy/work-requirement.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Shopper, ShopperPerson } from '../../address/shopper.ts';
 import { t, toList } from '../../messages/language.ts';
@@ -14,85 +17,105 @@ import { findNoPlans } from './notes.tsx';
 
 const load = () => import('./extras.ts');
 
-export function Programs(props: {
+type ToChanges = (person: ShopperPerson, index: number) => Partial<ShopperPerson> | false | undefined;
+
+const changePeople = (shopper: Shopper, toChanges: ToChanges): void =>
+  changeShopper({
+    ...shopper,
+    people: shopper.people.map((each, at) => ({ ...each, ...toChanges(each, at) })),
+  });
+
+export function ProgramNote(props: {
+  readonly code: keyof typeof programNames;
   readonly shopper: Shopper;
   readonly quote: Quote;
   /** Whether the headline already names the only program. */
   readonly isInHeadline: boolean;
+  /** Whether another note says whom the prices are for. */
+  readonly isSplit: boolean;
 }) {
-  const { shopper, quote, isInHeadline } = props;
-  const { people } = shopper;
-  const [asked, setAsked] = useState('');
-  const change = (
-    toChanges: (person: ShopperPerson, index: number) => Partial<ShopperPerson> | false | undefined,
-  ) => {
-    setAsked('');
-    changeShopper({ ...shopper, people: people.map((each, at) => ({ ...each, ...toChanges(each, at) })) });
+  const { code, shopper, quote, isInHeadline } = props;
+  const [isAsking, setAsking] = useState(false);
+  const has = (index: number) => quote.people[index]?.program === code;
+  const members = shopper.people.filter((_, index) => has(index));
+  const program = t(programNames[code]);
+  const isLeftOut = quote.people.some(({ isQuoted }, index) => has(index) && !isQuoted);
+  const leave = (withoutCredit: readonly ShopperPerson[]) => {
+    setAsking(false);
+    changePeople(
+      shopper,
+      (each, at) =>
+        has(at) && { hasNoProgram: true, ...(withoutCredit.includes(each) && { getsNoCredit: true }) },
+    );
   };
   return (
-    <>
-      {Object.entries(programNames).map(([code, name]) => {
-        const has = (index: number) => quote.people[index]?.program === code;
-        const members = people.filter((_, index) => has(index));
-        if (members.length === 0) return null;
-        const program = t(name);
-        const isLeftOut = quote.people.some(({ isQuoted }, index) => has(index) && !isQuoted);
-        const leave = (withoutCredit: readonly ShopperPerson[]) =>
-          change(
-            (each, at) =>
-              has(at) && { hasNoProgram: true, ...(withoutCredit.includes(each) && { getsNoCredit: true }) },
-          );
-        return (
-          <Note key={code} {...(!isInHeadline && { text: describeMembers(members, has(0), program) })}>
-            {isLeftOut && !findNoPlans(quote) && t('Prices are only for the others.')}{' '}
-            {isInHeadline ? (
-              t('The program decides who qualifies.')
-            ) : (
-              <>
-                <OutLink href={findApplication(code, quote)}>
-                  {t('Apply')}
-                  <span class="hide">: {program}</span>
-                </OutLink>
-                <span class="screen">{' ·'}</span>
-              </>
-            )}{' '}
-            {/* Only adult Medicaid has a work requirement, so other programs need no reason. */}
-            <button
-              type="button"
-              class="link"
-              aria-expanded={code === 'medicaid' ? asked === code : undefined}
-              onClick={() => (code === 'medicaid' ? setAsked(asked ? '' : code) : leave([]))}
-            >
-              {t('Not eligible?')}
-              <span class="hide"> {t('Recalculate without {program}', { program })}</span>
-            </button>
-            {asked === code && (
-              <OnDemand load={load}>
-                {({ WhyNotEligible }) => <WhyNotEligible members={members} onAnswer={leave} />}
-              </OnDemand>
-            )}
-          </Note>
-        );
-      })}
-      {people.some(({ hasNoProgram }) => hasNoProgram) && (
-        <Note>
-          {people.some(({ hasNoProgram, getsNoCredit }) => hasNoProgram && getsNoCredit)
-            ? t('Whoever was denied Medicaid under the work requirement gets no tax credit.')
-            : t(
-                'You said that some people are not eligible for a public program. Anyone who is eligible for one cannot get a tax credit.',
-              )}{' '}
-          <button
-            type="button"
-            class="link"
-            onClick={() =>
-              change((each) => each.hasNoProgram && { hasNoProgram: false, getsNoCredit: false })
-            }
-          >
-            {t('Undo')}
-          </button>
-        </Note>
+    <Note {...(!isInHeadline && { text: describeMembers(members, has(0), program) })}>
+      {isLeftOut && !props.isSplit && !findNoPlans(quote) && t('Prices are only for the others.')}{' '}
+      {isInHeadline ? (
+        t('The program decides who qualifies.')
+      ) : (
+        <>
+          <OutLink href={findApplication(code, quote)}>
+            {t('Apply')}
+            <span class="hide">: {program}</span>
+          </OutLink>
+          <span class="screen">{' ·'}</span>
+        </>
+      )}{' '}
+      {/* Only adult Medicaid has a work requirement, so other programs need no reason. */}
+      <button
+        type="button"
+        class="link"
+        aria-expanded={code === 'medicaid' ? isAsking : undefined}
+        onClick={() => (code === 'medicaid' ? setAsking(!isAsking) : leave([]))}
+      >
+        {t('Not eligible?')}
+        <span class="hide"> {t('Recalculate without {program}', { program })}</span>
+      </button>
+      {isAsking && (
+        <OnDemand load={load}>
+          {({ WhyNotEligible }) => <WhyNotEligible members={members} onAnswer={leave} />}
+        </OnDemand>
       )}
-    </>
+    </Note>
+  );
+}
+
+const describeExemptions = (): string =>
+  t(
+    'Exemptions include a disability or serious illness, pregnancy, tribal membership, and caring for a child under 14 or a disabled person.',
+  );
+
+export const WorkRequirement = () => (
+  <Note
+    text={t(
+      'For Medicaid, adults who earn under {amount} a month may have to show 80 hours a month of work, school or volunteering.',
+      { amount: toMoney(workIncome) },
+    )}
+  >
+    {describeExemptions()}
+  </Note>
+);
+
+/** For those who said that they are not eligible. */
+export function NoProgramNote({ shopper }: { readonly shopper: Shopper }) {
+  const undo = () =>
+    changePeople(shopper, (each) => each.hasNoProgram && { hasNoProgram: false, getsNoCredit: false });
+  return (
+    <Note>
+      {shopper.people.some(({ hasNoProgram, getsNoCredit }) => hasNoProgram && getsNoCredit)
+        ? join(
+            t('Whoever was denied Medicaid under the work requirement gets no tax credit.'),
+            t('Apply again as soon as you meet it, or if you are exempt.'),
+            describeExemptions(),
+          )
+        : t(
+            'You said that some people are not eligible for a public program. Anyone who is eligible for one cannot get a tax credit.',
+          )}{' '}
+      <button type="button" class="link" onClick={undo}>
+        {t('Undo')}
+      </button>
+    </Note>
   );
 }
 

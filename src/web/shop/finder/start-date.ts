@@ -1,29 +1,35 @@
 /** The first day of coverage that the shopper's quotes are for. */
 
-import { type CoverageStart, findCoverageStart } from '../../../plan/enrollment/coverage-start.ts';
-import type { Day } from '../../../plan/enrollment/periods.ts';
+import { findToday } from '../../../lib/days.ts';
+import { type Calendar, listStarts } from '../../../plan/enrollment/calendar.ts';
+import { type Day, toYear } from '../../../plan/enrollment/days.ts';
+import { findQuoteCalendar, type Known } from '../../../plan/enrollment/quote-calendar.ts';
 import { parseObjectId } from '../../../plan/id.ts';
-import { findSwitchStart, losesPlan } from '../../../plan/renewal/switching.ts';
-import type { Quote, QuoteRequest } from '../../../plan/types.ts';
+import { type PolicyQuote, quotePolicy } from '../../../plan/quote/policy.ts';
+import type { Quote, QuoteRequest, Renewal } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
+import { readPolicy, toHouseholdRequest, toKindRequest } from '../../address/request.ts';
 import { readShopper } from '../../address/shopper.ts';
 import { readEdition } from '../../edition.ts';
-
-export const toYear = (day: Day): number => Number(day.slice(0, 4));
 
 export const toFirstDay = ({ planYear, months = 12 }: Pick<Quote, 'planYear' | 'months'>): Day =>
   `${planYear}-${`${13 - months}`.padStart(2, '0')}-01`;
 
-export const readStart = (query: Query, state: string): CoverageStart =>
-  findCoverageStart(state, new Date(), readShopper(query).coverageEnds);
-
-/**
- * Returns the shopper's choice if it is still possible, or else the earliest start. Any other plan year starts on January
- * 1.
- */
-export function chooseStart({ choices, earliest }: CoverageStart, chosen?: Day, planYear?: number): Day {
-  const days = [...choices.filter((day) => day === chosen), earliest];
-  return days.find((day) => toYear(day) === (planYear ?? toYear(day))) ?? `${planYear}-01-01`;
+/** Returns the shopper's calendar for a quote. Without a plan year, it is for the one in which they would start. */
+export function readCalendar(
+  query: Query,
+  { state, planYear, renewal = recallFacts(query).renewal }: Known,
+): Calendar {
+  const today = findToday();
+  const { start, coverageEnds } = readShopper(query);
+  const isRenewed = renewal !== undefined && renewal.previous.planYear + 1 === planYear;
+  return findQuoteCalendar(
+    today,
+    { ...toHouseholdRequest(query), ...toKindRequest(query) },
+    { state, planYear, renewal: isRenewed ? renewal : undefined },
+    // A link may have a start that has passed.
+    { coverageEnds, start: listStarts(today, coverageEnds).find((day) => day === start) },
+  );
 }
 
 export function findRenewalYear(currentPlan: string | null | undefined): number | undefined {
@@ -34,10 +40,8 @@ export function findRenewalYear(currentPlan: string | null | undefined): number 
 /** What the next request depends on, and only a quote can tell. */
 interface Facts {
   state: string;
-  /** Whether the current plan is discontinued. Undefined until a quote has included the renewal. */
-  isPlanLost?: boolean;
-  /** Whether the current plan shows something about the household, such as tribal membership. */
-  carriesOver?: boolean;
+  /** Says whether the current plan ends, and what it shows about the household, such as tribal membership. */
+  renewal?: Renewal;
   /** The year to quote instead of one that lacks its plans. */
   readonly years: Map<number, number>;
 }
@@ -52,21 +56,18 @@ export function recallFacts(query: Query): Facts {
 }
 
 /**
- * Requests a quote from the shopper's first day of coverage. To save a round trip, the first request assumes that
- * HealthCare.gov's dates apply and that their year has plans. A second one follows only if that was wrong.
+ * Requests a quote from the shopper's first day of coverage, for those who should share a policy. To save a round trip,
+ * the first request assumes that HealthCare.gov's dates apply, that their year has plans, and that everyone shares one.
+ * Others follow only if that was wrong.
  */
 export async function askFromStart(
   query: Query,
   request: QuoteRequest,
   ask: (request: QuoteRequest) => Promise<Quote>,
-): Promise<Quote> {
+): Promise<PolicyQuote> {
   if (request.market === 'small-group') return await ask(request);
-  const { start, coverageEnds } = readShopper(query);
   const facts = recallFacts(query);
-  const findDay = (planYear?: number): Day =>
-    planYear && facts.isPlanLost && !start && !coverageEnds
-      ? findSwitchStart(facts.state, planYear, new Date(), true)
-      : chooseStart(readStart(query, facts.state), start, planYear);
+  const findDay = (planYear?: number): Day => readCalendar(query, { state: facts.state, planYear }).start;
   const stated = request.planYear ?? findRenewalYear(query.get('currentPlan'));
   const year = toYear(findDay());
   let day = findDay(stated ?? facts.years.get(year));
@@ -82,14 +83,12 @@ export async function askFromStart(
     if (planYear !== quote.planYear || hasNote(quote, 'no-plans')) [quote, day] = [usual, toFirstDay(usual)];
   }
   facts.state = quote.state;
-  if (quote.renewal) {
-    facts.isPlanLost = losesPlan(quote.renewal);
-    facts.carriesOver = quote.renewal.carriedOver !== undefined;
-  }
-  const right = findDay(toYear(day));
-  return right === day || hasNote(quote, 'no-plans')
-    ? quote
-    : await ask({ ...request, effectiveDate: right });
+  if (quote.renewal) facts.renewal = quote.renewal;
+  if (hasNote(quote, 'no-plans')) return quote;
+  const dated = { ...request, effectiveDate: findDay(toYear(day)) };
+  if (dated.effectiveDate !== day) quote = await ask(dated);
+  // A comparison may have asked for an earlier year instead, in which everyone had one policy.
+  return quote.planYear === toYear(day) ? await quotePolicy(dated, quote, ask, readPolicy(query)) : quote;
 }
 
 const hasNote = ({ assumptions }: Quote, wanted: string): boolean =>

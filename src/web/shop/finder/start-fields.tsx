@@ -1,11 +1,10 @@
 import { useState } from 'preact/hooks';
 import { toLongDay } from '../../../lib/days.ts';
-import type { Day } from '../../../plan/enrollment/periods.ts';
-import { readDay, type Shopper } from '../../address/shopper.ts';
+import type { Day } from '../../../plan/enrollment/days.ts';
+import type { Dates } from '../../../plan/enrollment/quote-calendar.ts';
+import { readDay } from '../../address/shopper.ts';
 import { say, t } from '../../messages/language.ts';
 import { Field } from '../../ui/field.tsx';
-
-export type Dates = Pick<Shopper, 'start' | 'coverageEnds'>;
 
 /** Shows when coverage starts, and asks for the last day of other coverage, which moves that start. */
 export function StartFields(props: {

@@ -41,7 +41,8 @@ function describeCare({ people }: Shopper, quote: Quote | undefined): string {
   return [...new Set(labels)].join(', ');
 }
 
-export function describeShopper(query: Query, quote: Quote | undefined): string {
+/** @param hasStart false where a heading names the months */
+export function describeShopper(query: Query, quote: Quote | undefined, hasStart = true): string {
   const shopper = readShopper(query);
   const { people, income, previousIncome, monthlyIncome, jobOffer, coverageEnds, householdSize } = shopper;
   const drugs = people.flatMap((person, index) =>
@@ -57,7 +58,8 @@ export function describeShopper(query: Query, quote: Quote | undefined): string 
     jobOffer && t('Job offer'),
     coverageEnds && t('Covered until {day}', { day: toDayName(coverageEnds, 'short') }),
     // Shown only if someone needs a plan, because public programs have their own start dates.
-    quote?.people.some(({ isQuoted, program }) => isQuoted && program === 'none') &&
+    hasStart &&
+      quote?.people.some(({ isQuoted, program }) => isQuoted && program === 'none') &&
       (quote.months ?? 12) < 12 &&
       t('From {day}', { day: toDayName(toFirstDay(quote), 'short') }),
     shopper.hasExemption && t('Catastrophic exemption'),

@@ -1,54 +1,68 @@
+import { join } from '../../../lib/sentences.ts';
+import { type Calendar, type Loss, listStarts } from '../../../plan/enrollment/calendar.ts';
+import { type Day, toYear } from '../../../plan/enrollment/days.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { toLaterIncome } from '../../address/shopper.ts';
 import { t } from '../../messages/language.ts';
-import { toDayName } from '../../ui/deadline.ts';
+import { describeChance, toDayName } from '../../ui/deadline.ts';
 import { Note } from '../../ui/note.tsx';
 import { Link } from '../../ui/parts.tsx';
-import { readStart, toFirstDay, toYear } from './start-date.ts';
+import { useYears } from './years.ts';
+
+interface Props {
+  readonly query: Query;
+  readonly quote: Quote;
+}
 
 /** Explains what is required for coverage from the quote's first day. It does not decide who qualifies. */
-export function Timing({ query, quote }: { readonly query: Query; readonly quote: Quote }) {
-  const { reason, earliest, choices, loss } = readStart(query, quote.state);
-  if (toYear(earliest) !== quote.planYear) return null;
-  const first = toFirstDay(quote);
-  const january = choices.find((day) => toYear(day) > quote.planYear);
-  // Open enrollment gives no start after February 1.
-  const needsEvent = reason === 'life-event' || (reason !== 'losing-coverage' && first.slice(5) > '02-01');
+export function Timing({ query, quote, calendar }: Props & { readonly calendar: Calendar }) {
+  const { status, today, start, loss, nextYear } = calendar;
+  const january = listStarts(today, loss?.lastCoveredDay).find((day) => day === nextYear.start);
+  const isShort = (quote.months ?? 12) < 12;
   return (
     <>
-      {reason === 'losing-coverage' && (
-        <Note
-          text={t(
-            'Offered COBRA? Compare its premium, count the deductible that you have already met, and know that dropping it later gives you no right to enroll.',
-          )}
-        />
-      )}
-      {loss?.isOver && (
-        <Note text={t('Your 60 days to enroll ended on {day}.', { day: toDayName(loss.lastDayToEnroll) })} />
-      )}
-      {needsEvent && !quote.renewal && (
+      {loss && <Note text={describeLoss(loss)} />}
+      {(status === 'closed' || status === 'other-start') && (
         <Note
           icon="calendar"
           text={t(
-            'Outside open enrollment, enrolling takes a life event. You usually have 60 days after losing other coverage, moving, marrying, or having or adopting a child. The Marketplace decides who qualifies.',
+            'You usually have 60 days to enroll after a life event, such as losing other coverage, moving, marrying or having a baby.',
           )}
         >
-          {january && (
-            <Link to={{ ...toLaterIncome(query), start: january, planYear: '', compare: '', page: '' }}>
-              {t('See the plans for {year}', { year: toYear(january) })}
-            </Link>
-          )}
+          {isShort && start <= today && t('A plan usually starts in the month after you choose it.')}{' '}
+          {t('The Marketplace decides who qualifies.')}
         </Note>
       )}
-      {first < earliest && !quote.renewal && (
-        <Note
-          text={t(
-            'A plan that you choose today usually starts on {earliest}. Coverage from {start} takes an earlier enrollment, or an event such as a birth.',
-            { earliest: toDayName(earliest), start: toDayName(first) },
-          )}
-        />
+      {isShort && (
+        <Note>
+          {t('The whole deductible applies, and starts over in January.')}{' '}
+          {january && <NextYear query={query} quote={quote} start={january} />}
+        </Note>
       )}
     </>
+  );
+}
+
+function describeLoss({ isOver, lastDay, ifMedicaid }: Loss): string {
+  return join(
+    isOver
+      ? t('Your 60 days to enroll ended on {day}.', { day: toDayName(lastDay) })
+      : t(
+          'Offered COBRA? Compare its premium, count the deductible that you have already met, and know that dropping it later gives you no right to enroll.',
+        ),
+    ifMedicaid
+      ? join(t('If you lost Medicaid or CHIP, you have 90 days.'), describeChance(ifMedicaid))
+      : t('After Medicaid or CHIP, you may have 90 days to enroll instead of 60.'),
+  );
+}
+
+function NextYear({ query, quote, start }: Props & { readonly start: Day }) {
+  const year = toYear(start);
+  if (!useYears(quote).includes(year)) return null;
+  return (
+    <Link to={{ ...toLaterIncome(query), start, planYear: '', currentPlan: '', compare: '', page: '' }}>
+      {t('See the plans for {year}', { year })}
+    </Link>
   );
 }

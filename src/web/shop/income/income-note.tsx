@@ -23,7 +23,11 @@ export function IncomeNote({ quote }: { readonly quote: Quote }) {
         : t('Still under? Medicaid has other ways to qualify.')}{' '}
       <OutLink href={findApplication('medicaid', quote)}>{t('Check Medicaid anyway')}</OutLink>
       {' · '}
-      <OutLink href="https://findahealthcenter.hrsa.gov/">{t('Find a low-cost clinic')}</OutLink>
+      <ClinicLink />
     </Note>
   );
 }
+
+export const ClinicLink = () => (
+  <OutLink href="https://findahealthcenter.hrsa.gov/">{t('Find a low-cost clinic')}</OutLink>
+);

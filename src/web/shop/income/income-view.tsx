@@ -10,6 +10,7 @@ import { describeLevel } from '../../messages/levels.ts';
 import { Band } from '../../ui/band.tsx';
 import { Note } from '../../ui/note.tsx';
 import { Link, Loaded, useTitle } from '../../ui/parts.tsx';
+import { noteSplit } from '../../ui/policy.ts';
 import { findNoPlans, listDataWarnings } from '../finder/notes.tsx';
 import { quoteShopper, toRequest } from '../finder/quotes.ts';
 import { describeShopper } from '../finder/summary.ts';
@@ -37,7 +38,7 @@ function Quoted({ query }: { readonly query: Query }) {
     ...(id ? { filter: { objectId: [id] }, limit: 1 } : { limit: 0 }),
     include: ['byIncome', 'picks', 'expectedCost'],
   };
-  const key = JSON.stringify([request, query.get('start'), query.get('coverageEnds')]);
+  const key = JSON.stringify([request, query.get('start'), query.get('coverageEnds'), query.get('policy')]);
   const found = useLoaded(
     async (signal) => ({ quote: await quoteShopper(query, request, signal), request, query, key }),
     key,
@@ -94,6 +95,7 @@ function Answer(props: { readonly quote: Quote; readonly request: QuoteRequest; 
       : []),
     // The picks' own notes are about costs for care, which this view does not show.
     ...listDataWarnings(quote.planYear, { ...quote, picks: [] }),
+    ...noteSplit(request, quote),
     ...list(warnings),
   ];
   return (

@@ -7,7 +7,7 @@ import { splitName } from '../../../plan/plan-name.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { hideVariant, isQuoted, type Query } from '../../address/query.ts';
 import { listPlans, useLoaded } from '../../api.ts';
-import { say, t } from '../../messages/language.ts';
+import { t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
 import { mayHave, readToken } from '../../session.ts';
 import { Band } from '../../ui/band.tsx';
@@ -18,7 +18,6 @@ import { Link, Loaded, toPremium, useTitle } from '../../ui/parts.tsx';
 import { describePeriod } from '../../ui/period.ts';
 import { PlanDrugs } from '../drugs/plan-drugs.tsx';
 import { HowToEnroll, toStep } from '../enroll/enroll.tsx';
-import { findLoss, type Loss } from '../enroll/loss.ts';
 import { CopyLink } from '../finder/copy-link.tsx';
 import { AddIncome } from '../finder/income.tsx';
 import { isBeforeCredit, listDataWarnings, OfferNotes } from '../finder/notes.tsx';
@@ -38,21 +37,13 @@ interface PlanProps {
 /** One plan with its prices and documents. A shopper sees the variant that they would get. */
 export function PlanView({ query, id }: PlanProps) {
   const found = useLoaded(
-    async (signal) => {
-      const offer = await findOffer(query, id, signal);
-      return { offer, loss: await findLoss(query, offer?.quote, signal) };
-    },
-    JSON.stringify([toRequest(query), query.get('currentPlan'), say.language]),
+    async (signal) => ({ offer: await findOffer(query, id, signal) }),
+    JSON.stringify([toRequest(query), query.get('currentPlan'), query.get('policy')]),
   );
   return <Loaded of={found}>{(loaded) => <StoredPlan query={query} id={id} {...loaded} />}</Loaded>;
 }
 
-function StoredPlan(
-  props: PlanProps & {
-    readonly offer: QuotedPlan | undefined;
-    readonly loss: Loss | undefined;
-  },
-) {
+function StoredPlan(props: PlanProps & { readonly offer: QuotedPlan | undefined }) {
   const { query, id, offer } = props;
   const storedId = offer?.item.objectId ?? id;
   const isSignedIn = readToken() !== null;
@@ -90,7 +81,7 @@ function StoredPlan(
               )}
             </div>
             <div>
-              {mayEnroll && <HowToEnroll step={toStep(offer?.quote ?? plan, props.loss, plan, offer)} />}
+              {mayEnroll && <HowToEnroll step={toStep(query, offer?.quote ?? plan, plan, offer)} />}
               {Object.keys(plan.documents ?? {}).length > 0 && (
                 <section class="card part side" aria-labelledby="documents">
                   <h2 id="documents">{t('Documents')}</h2>

@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { findQuoteCalendar } from '../../../plan/enrollment/quote-calendar.ts';
 import { askRenewal, plan } from '../../../plan/renewal/renewal.fixture.ts';
 import { toRenewing } from './renewing.ts';
 
@@ -7,7 +8,7 @@ const [cheap, dear] = [plan('B1', 500), plan('B1', 700)];
 
 function renew(plans, overrides) {
   const { request, quote } = askRenewal(plans, overrides);
-  return toRenewing(request, quote);
+  return toRenewing(request, quote, findQuoteCalendar('2026-11-27', request, quote));
 }
 
 test('the plan that the conclusion is about comes first', () => {

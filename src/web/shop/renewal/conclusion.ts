@@ -1,15 +1,19 @@
 /** A renewal's conclusion in two sentences for the shopper. */
 
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
+import { isClosed } from '../../../plan/enrollment/calendar.ts';
 import { say, t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
 import { describePremium, describeSaving, describeStaying } from '../../ui/advice.ts';
 import type { Headline } from '../../ui/band.tsx';
-import { toDayName } from '../../ui/deadline.ts';
+import { describeChance } from '../../ui/deadline.ts';
+import { describeTotal } from '../../ui/period.ts';
 import type { Renewing } from './renewing.ts';
 
 export function concludeRenewal(renewing: Renewing): Headline {
   const { planYear: year, renewal, subsidy } = renewing.quote;
+  if (renewing.shared && ['switch', 'stay', 'credit-lost'].includes(renewing.kind))
+    return { title: t('If you do nothing, you stay on one policy.'), text: describePremium(renewing.shared) };
   switch (renewing.kind) {
     case 'program':
       return { title: t('A public program probably covers you.'), text: subsidy ? say.subsidy(subsidy) : '' };
@@ -39,7 +43,7 @@ export function concludeRenewal(renewing: Renewing): Headline {
       };
     case 'switch':
       return {
-        title: describeSaving(renewing, renewing.switching) ?? '',
+        title: describeSaving(renewing, renewing.calendar, describeTotal) ?? '',
         text: `${describePremium(renewing)} ${describeOption(renewing)}`,
       };
     case 'stay':
@@ -62,9 +66,9 @@ function concludeStaying(renewing: Renewing): Headline {
   };
 }
 
-function urgeToChoose({ switching: { status, deadline } }: Renewing): string {
-  if (deadline !== undefined) return t('Pick a new plan by {day}.', { day: toDayName(deadline) });
-  return status === 'over' ? t('Ask the Marketplace if you can still enroll.') : t('Pick a new plan.');
+function urgeToChoose({ calendar }: Renewing): string {
+  if (calendar.deadline !== undefined) return describeChance(calendar);
+  return isClosed(calendar) ? t('Enrolling now takes a life event.') : t('Pick a new plan.');
 }
 
 function concludeMedicare({ quote, medicare, isAllMedicare, lostCredit, now }: Renewing): Headline {
@@ -97,7 +101,7 @@ function explainLostCredit(renewing: Renewing): string {
   const amount = toDollars(bound?.income);
   const why =
     bound === undefined
-      ? subsidy?.credit === 0 && say.subsidy(subsidy)
+      ? subsidy?.credit === 0 && reason !== 'not-eligible' && say.subsidy(subsidy)
       : reason === 'income-too-high'
         ? t('Your income is over the limit of {amount}.', { amount })
         : t('Your income is under {amount}, where the credit starts.', { amount });

@@ -1,4 +1,7 @@
 /** What a renewing shopper has to know before and after looking at the plans. */
+
+import { toYear } from '../../../plan/enrollment/days.ts';
+import { losesPlan } from '../../../plan/renewal/switching.ts';
 import type { QuoteItem } from '../../../plan/types.ts';
 import { t } from '../../messages/language.ts';
 import { findExchange } from '../../ui/exchange.ts';
@@ -8,24 +11,22 @@ import { listDrugChanges } from '../drugs/words.ts';
 import { listReminders } from './reminders.ts';
 import type { Renewing } from './renewing.ts';
 
-/** Shown above the plans. */
-export function Warnings({ of: renewing }: { readonly of: Renewing }) {
+export function listRenewalWarnings(renewing: Renewing): string[] {
   const { renewal } = renewing.quote;
   const dropped = renewal.drugs?.filter(({ change }) => change === 'loses-coverage');
-  const texts = [describeEnding(renewing), ...listDrugChanges({ ...renewal, drugs: dropped })];
-  return <>{texts.map((text) => text && <Note key={text} text={text} isWarning />)}</>;
+  return [describeEnding(renewing) ?? [], listDrugChanges({ ...renewal, drugs: dropped })].flat();
 }
 
-function describeEnding({ quote, mustChoose, isAllMedicare, switching }: Renewing): string | undefined {
-  if (!mustChoose && !quote.renewal.hasInsurerLeft) return undefined;
-  const ends = t('Your plan ends December 31.');
-  if (isAllMedicare || switching.status === 'unknown') return ends;
+function describeEnding({ quote, isAllMedicare, calendar }: Renewing): string | undefined {
+  if (!losesPlan(quote.renewal)) return undefined;
   const site = findExchange(quote).name;
-  if (switching.status === 'in-time')
-    return `${ends} ${t('If you do nothing, {site} may pick a new one for you.', { site })}`;
-  if (switching.status === 'before-loss')
-    return `${ends} ${t('Tell {site} that you are losing it, so that a new plan can start January 1.', { site })}`;
-  return t('Your plan ended December 31. Check whether {site} picked a new one for you.', { site });
+  if (toYear(calendar.today) >= quote.planYear)
+    return t('Your plan ended December 31. Check whether {site} picked a new one for you.', { site });
+  const ends = t('Your plan ends December 31.');
+  if (isAllMedicare || calendar.deadline === undefined) return ends;
+  return calendar.right === 'lost-plan' && calendar.start.endsWith('-01-01')
+    ? `${ends} ${t('Tell {site} that you are losing it, so that a new plan can start January 1.', { site })}`
+    : `${ends} ${t('If you do nothing, {site} may pick a new one for you.', { site })}`;
 }
 
 /** Shown below the plans. */

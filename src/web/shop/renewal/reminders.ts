@@ -1,20 +1,22 @@
 /** What a renewing shopper should know after looking at the plans. */
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import type { Change } from '../../../plan/renewal/conclusion.ts';
+import { losesPlan } from '../../../plan/renewal/switching.ts';
 import { say, t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
 import { describeLoss, describeSaving } from '../../ui/advice.ts';
 import { toDayName } from '../../ui/deadline.ts';
+import { describeTotal } from '../../ui/period.ts';
 import { listDrugChanges } from '../drugs/words.ts';
 import type { Renewing } from './renewing.ts';
 
 export function listReminders(renewing: Renewing): string[] {
-  const { quote, kind, switching, changes, option, options, assumed } = renewing;
+  const { quote, kind, calendar, changes, option, options, assumed } = renewing;
   const { renewal } = quote;
   const otherDrugs = renewal.drugs?.filter(({ change }) => change !== 'loses-coverage');
   return [
     // A switch has its saving in the headline.
-    kind !== 'switch' && describeSaving(renewing, switching),
+    kind !== 'switch' && describeSaving(renewing, calendar, describeTotal),
     // The note on doctors covers the network.
     ...(option?.losses.map((loss) => loss !== 'network' && describeLoss(loss, option)) ?? []),
     options.length > 0 && describeTiming(renewing),
@@ -24,14 +26,14 @@ export function listReminders(renewing: Renewing): string[] {
   ].flatMap((text) => text || []);
 }
 
-function describeTiming({ switching, mustChoose, quote }: Renewing): string | undefined {
-  if (mustChoose || quote.renewal.hasInsurerLeft) return undefined;
-  if (switching.status === 'over')
-    return t('Open enrollment is over. Switching now takes a life event, such as a move or a birth.');
-  if (switching.status !== 'late') return undefined;
+function describeTiming({ calendar: { deadline, start }, quote }: Renewing): string | undefined {
+  if (losesPlan(quote.renewal) || deadline === undefined || start.endsWith('-01-01')) return undefined;
   return t(
-    'You can still switch by {day}, for coverage after January. Keep paying for your plan until the new one starts.',
-    { day: toDayName(switching.deadline) },
+    'You can still switch by {day}, for coverage from {start}. Keep paying for your plan until then.',
+    {
+      day: toDayName(deadline),
+      start: toDayName(start),
+    },
   );
 }
 

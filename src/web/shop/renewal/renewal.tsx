@@ -11,13 +11,14 @@ import { toHref } from '../../navigation/location.ts';
 import { nameOption } from '../../ui/advice.ts';
 import { maxCompared } from '../../ui/compared.tsx';
 import { Axis, BarKey } from '../../ui/cost-bar.tsx';
+import { Note } from '../../ui/note.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 import { Link } from '../../ui/parts.tsx';
 import { IncomeForm } from '../finder/income.tsx';
 import { OfferCard } from '../finder/offer-card.tsx';
 import { describeCredit } from '../finder/picks.tsx';
 import { noFilters, toPublicId } from '../finder/quotes.ts';
-import { Reminders, Warnings } from './notes.tsx';
+import { Reminders } from './notes.tsx';
 import type { Renewing } from './renewing.ts';
 
 interface Props {
@@ -31,13 +32,11 @@ export function RenewalCard({ query, of: renewing, scale }: Props & { readonly s
   const year = quote.planYear - 1;
   return (
     <section class="renewal" aria-labelledby="renewal">
-      <Warnings of={renewing} />
       <div class="heading">
         <h2 id="renewal">{t('Your {year} renewal', { year: quote.planYear })}</h2>
         <small>{describeCredit(quote)}</small>
       </div>
       <ul class="offers picks">
-        {quote.renewal.item === undefined && <CurrentPlan of={renewing} />}
         {items.map((item) => (
           <OfferCard
             key={item.objectId}
@@ -48,6 +47,7 @@ export function RenewalCard({ query, of: renewing, scale }: Props & { readonly s
             rule={toTag(item, renewing)}
           />
         ))}
+        {quote.renewal.item === undefined && <CurrentPlan of={renewing} />}
       </ul>
       {items.some((item) => item.expectedYearlyCost !== undefined) && (
         <>
@@ -57,6 +57,7 @@ export function RenewalCard({ query, of: renewing, scale }: Props & { readonly s
       )}
       <div class="after">
         <Reminders of={renewing} />
+        {query.has('getsNoCredit') && quote.subsidy && <EarlierCredit query={query} year={year} />}
         <Links query={query} of={renewing} />
         <div>
           <Details of={renewing} />
@@ -76,11 +77,26 @@ export function RenewalCard({ query, of: renewing, scale }: Props & { readonly s
   );
 }
 
-function toTag(item: QuoteItem, { quote: { renewal }, options, option: advised }: Renewing): string {
+/** Says what last year's premium assumes about those who get no credit now. */
+function EarlierCredit({ query, year }: { readonly query: Query; readonly year: number }) {
+  const hadNone = query.has('losesCredit', 'no');
+  return (
+    <Note>
+      {hadNone
+        ? t('We assume that whoever gets no tax credit now had none in {year}, either.', { year })
+        : t('We assume that whoever gets no tax credit now could still get one in {year}.', { year })}{' '}
+      <Link to={{ losesCredit: hadNone ? 'yes' : 'no' }} class="screen">
+        {t('That is not right')}
+      </Link>
+    </Note>
+  );
+}
+
+function toTag(item: QuoteItem, { quote: { renewal }, options, option: advised, shared }: Renewing): string {
   const option = options.find((each) => each.item === item);
-  if (option === undefined) return t('If you do nothing');
+  if (option === undefined) return t(shared ? 'Your current plan' : 'If you do nothing');
   const rule = nameOption(option);
-  if (option !== advised) return rule;
+  if (option !== advised || shared) return rule;
   return renewal.item === undefined
     ? addDifference(rule, option.increase)
     : t('If you switch: {rule}', { rule: rule.toLowerCase() });

@@ -1,21 +1,24 @@
+import type { Calendar } from '../../../plan/enrollment/calendar.ts';
+import type { PolicyQuote } from '../../../plan/quote/policy.ts';
 import { type Conclusion, conclude, type RenewalQuote } from '../../../plan/renewal/conclusion.ts';
-import { findQuoteSwitching, type Switching } from '../../../plan/renewal/switching.ts';
-import type { Quote, QuoteItem, QuoteRequest } from '../../../plan/types.ts';
+import type { QuoteItem, QuoteRequest } from '../../../plan/types.ts';
 
 /** All that the band and the card say about a renewal. */
 export interface Renewing extends Conclusion {
   readonly quote: RenewalQuote;
-  readonly switching: Switching;
+  readonly calendar: Calendar;
+  /** The conclusion for everyone, if the plans are for only some of them. */
+  readonly shared: Conclusion | undefined;
   /** The plans to show, in their order. */
   readonly items: readonly QuoteItem[];
 }
 
 export function toRenewing(
   request: QuoteRequest,
-  renewalQuote: Quote,
-  now = new Date(),
+  renewalQuote: PolicyQuote,
+  calendar: Calendar,
 ): Renewing | undefined {
-  const { renewal } = renewalQuote;
+  const { renewal, sharedRenewal } = renewalQuote;
   if (renewal === undefined) return undefined;
   const quote = { ...renewalQuote, renewal };
   const conclusion = conclude(request, quote);
@@ -24,7 +27,8 @@ export function toRenewing(
   return {
     ...conclusion,
     quote,
-    switching: findQuoteSwitching(request, quote, now),
+    calendar,
+    shared: sharedRenewal && conclude(request, { ...quote, renewal: sharedRenewal }),
     items: [...new Set([option?.item, renewal.item, ...others])].filter((item) => item !== undefined),
   };
 }
