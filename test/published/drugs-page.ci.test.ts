@@ -83,7 +83,7 @@ test('a renewal says what changes, and so does its proposal, on one page', async
     'In 2027, only the generic of Lipitor 20 mg is covered.',
   ];
   await page.goto(renewing);
-  for (const text of changes) await expectIn(page.locator('.renewal'), text);
+  for (const text of changes) await expectIn(page.locator('.answer'), text);
   await page.getByRole('link', { name: 'Compare and print' }).click();
   await expectIn(page.getByRole('row', { name: 'LIPITOR' }), /Only the generic is covered, .*\$\d+ a month/);
   const proposal = await page.locator('.letter').textContent();
