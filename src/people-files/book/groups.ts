@@ -1,7 +1,6 @@
 /** A book as a work list: each client in the most urgent group that fits, with what to tell them. */
 import { toMonthAndDay } from '../../lib/days.ts';
 import { groupBy } from '../../lib/group-by.ts';
-import { join } from '../../lib/sentences.ts';
 import { type Day, toYear } from '../../plan/enrollment/days.ts';
 import { findSplit } from '../../plan/quote/policy.ts';
 import type { Conclusion } from '../../plan/renewal/conclusion.ts';
@@ -12,6 +11,7 @@ import {
   namePlan,
 } from '../../plan/renewal/conclusion-words.ts';
 import { losesPlan } from '../../plan/renewal/switching.ts';
+import { join } from '../../plan/sentences.ts';
 import { medicareAge } from '../../plan/subsidy/programs.ts';
 import type { Quote, QuoteRequest } from '../../plan/types.ts';
 import { describeDeclining } from './decline-ichra.ts';

@@ -1,6 +1,6 @@
 /** A calendar in English, for the terminal. */
 import { toLongDay, toMonthAndDay } from '../../lib/days.ts';
-import { join } from '../../lib/sentences.ts';
+import { join } from '../sentences.ts';
 import { type Calendar, type DatedCalendar, isTimeForNextYear } from './calendar.ts';
 import type { Chance } from './chances.ts';
 import { type Day, toYear } from './days.ts';

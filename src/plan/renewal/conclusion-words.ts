@@ -1,11 +1,11 @@
 /** A renewal's conclusion in two lines of English, for a broker's list and the terminal. */
 import { toLongDay } from '../../lib/days.ts';
-import { join } from '../../lib/sentences.ts';
 import { toDollars } from '../care/cost-sharing.ts';
 import { nameMonths } from '../care/months.ts';
 import { type Calendar, isClosed } from '../enrollment/calendar.ts';
 import { toShownId } from '../id.ts';
 import { splitName } from '../plan-name.ts';
+import { join } from '../sentences.ts';
 import { programNames } from '../subsidy/program-names.ts';
 import type { QuoteItem } from '../types.ts';
 import {

@@ -1,7 +1,6 @@
 /** What a proposal tells a client first, in the language of the page. The amounts are those of the renewal's conclusion. */
 
 import { toLongDay } from '../../../lib/days.ts';
-import { join, type Sentence } from '../../../lib/sentences.ts';
 import { listContradictions, listRenewalContradictions } from '../../../people-files/book/groups.ts';
 import type { Renewed } from '../../../people-files/book/renew-book.ts';
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
@@ -13,6 +12,7 @@ import type { Conclusion } from '../../../plan/renewal/conclusion.ts';
 import type { NewToMedicare } from '../../../plan/renewal/medicare.ts';
 import type { Option } from '../../../plan/renewal/option.ts';
 import { losesPlan } from '../../../plan/renewal/switching.ts';
+import { join, type Sentence } from '../../../plan/sentences.ts';
 import type { Quote, QuoteItem, QuoteRequest, Renewal } from '../../../plan/types.ts';
 import { say, type Text, t } from '../../messages/language.ts';
 import { describePremium, describeSaving, describeStaying, nameOption, ruleTexts } from '../../ui/advice.ts';

@@ -1,9 +1,9 @@
 /** What a proposal asks the client to do, and by when. */
 
-import { join } from '../../../lib/sentences.ts';
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import { toYear } from '../../../plan/enrollment/days.ts';
 import { losesPlan } from '../../../plan/renewal/switching.ts';
+import { join } from '../../../plan/sentences.ts';
 import { t } from '../../messages/language.ts';
 import { describeDeadline, toDayName } from '../../ui/deadline.ts';
 import { findExchange } from '../../ui/exchange.ts';

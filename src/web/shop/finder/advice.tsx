@@ -1,10 +1,10 @@
 /** The notes of a quote that a household has to act on. */
 
 import type { VNode } from 'preact';
-import { join } from '../../../lib/sentences.ts';
 import { toYear } from '../../../plan/enrollment/days.ts';
 import { findNote } from '../../../plan/quote/policy.ts';
 import type { Situation } from '../../../plan/quote/situation.ts';
+import { join } from '../../../plan/sentences.ts';
 import { medicareAge } from '../../../plan/subsidy/programs.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';

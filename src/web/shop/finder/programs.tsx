@@ -1,7 +1,7 @@
 /** The people who probably get a public program instead of a plan. */
 import { useState } from 'preact/hooks';
-import { join } from '../../../lib/sentences.ts';
 import { toMoney } from '../../../plan/care/cost-sharing.ts';
+import { join } from '../../../plan/sentences.ts';
 import { programNames } from '../../../plan/subsidy/program-names.ts';
 import { pediatricAgeLimit } from '../../../plan/subsidy/programs.ts';
 import { workIncome } from '../../../plan/subsidy/work-requirement.ts';

@@ -1,6 +1,6 @@
-import { join } from '../../../lib/sentences.ts';
 import { type Calendar, type Loss, listStarts } from '../../../plan/enrollment/calendar.ts';
 import { type Day, toYear } from '../../../plan/enrollment/days.ts';
+import { join } from '../../../plan/sentences.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { toLaterIncome } from '../../address/shopper.ts';
