@@ -1,5 +1,4 @@
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
-import { findToday } from '../../src/lib/days.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { describeClient, listGroups, needsCall } from '../../src/people-files/book/groups.ts';
 import { readBook } from '../../src/people-files/book/read-book.ts';
@@ -58,12 +57,11 @@ export const renewals = defineCommand(
       if (response.status === 422) return { refusal };
       throw new ExplainedError(`The clients were not quoted: ${refusal}`);
     });
-    const today = findToday();
-    await write(toRenewalSheets(result, today), signal);
+    await write(toRenewalSheets(result), signal);
 
     const problems = listProblems(result);
     printLines([...shorten(problems), ...shorten(listNotes(result)), ...listWarnings(result)]);
-    printLines(['', ...describeGroups(result.rows, today)]);
+    printLines(['', ...describeGroups(result.rows)]);
     console.log(describeRenewals(result));
     console.error(`The renewals are in ${out}.`);
     return problems.length > 0 ? 1 : 0;
@@ -71,12 +69,12 @@ export const renewals = defineCommand(
 );
 
 /** The problems are printed above, and the workbook has the clients that need no call. */
-function describeGroups(rows: readonly Renewed[], today: string): string[] {
+function describeGroups(rows: readonly Renewed[]): string[] {
   return listGroups(rows).flatMap(({ name, title, text, due, rows }) => {
     const listed = needsCall(name) ? rows.filter(({ quote, client }) => quote ?? client.newPolicy) : [];
     const lines = listed.map((row) => {
       const { name, phone } = row.client;
-      const advice = describeClient(row, today);
+      const advice = describeClient(row);
       return `${[name || `Row ${row.client.row}`, phone].filter(Boolean).join(', ')}: ${advice.title} ${advice.text}`;
     });
     return [

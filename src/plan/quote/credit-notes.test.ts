@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { ask } from '../market.fixture.ts';
+import { ask, makePlan } from '../market.fixture.ts';
 import { plans } from './by-income.fixture.ts';
 
 const findValues = (code, request, where) =>
@@ -23,6 +23,14 @@ test.each([
 test('half a year allows half a deposit, and brings back six credits', () => {
   const from = (income) => findValues('hsa-deposit', { income, effectiveDate: '2027-07-01' });
   expect([from(66_090), from(66_091)]).toEqual([{ deposit: 2250, credit: 122, total: 732 }, undefined]);
+});
+
+test('a credit says that its EHB share is an estimate, until someone corrects the share', () => {
+  const isNoted = (ehbShare) =>
+    ask([makePlan('a', 500, { ehbShare, attributes: { estimatedEhbShare: '0.995' } })], {}).assumptions.some(
+      ({ code }) => code === 'estimated-ehb-share',
+    );
+  expect([0.995, 0.9987].map(isNoted)).toEqual([true, false]);
 });
 
 const member = { age: 40, isTribalMember: true };

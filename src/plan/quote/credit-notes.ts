@@ -70,6 +70,12 @@ export function* noteCredit(quoted: Quoted): Notes {
       `Cost-sharing reductions cannot be calculated ${cause}. Your deductible and copays may be lower than shown.`,
     ];
   }
+  if (credit.benchmark?.plan.isEhbShareEstimated) {
+    yield [
+      'estimated-ehb-share',
+      'Your state’s data gives only roughly how much of each premium counts toward the tax credit. Your credit may be a few dollars a month higher or lower for each person.',
+    ];
+  }
   if (request.exchange === 'off' || request.exchange === 'any')
     yield ['off-exchange', 'Off-exchange plans get no tax credit or cost-sharing reductions.'];
   if (law[market.planYear]?.states.withOwnSubsidies.includes(county.state))

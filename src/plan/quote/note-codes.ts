@@ -45,6 +45,7 @@ export interface AssumptionValues {
   'minimum-value': None;
   'no-cost-sharing-reductions': None;
   'off-exchange': None;
+  'estimated-ehb-share': None;
   'state-subsidy': None;
   'other-program': None;
   'program-ends': None;

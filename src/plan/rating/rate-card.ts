@@ -46,6 +46,8 @@ export type PlanCard = Readonly<Pick<Plan, 'objectId' | '_org' | 'planType' | 'c
   readonly isStandardized: boolean;
   /** Whether it is a made-up example. */
   readonly isFictional: boolean;
+  /** Whether an import estimated the EHB share, and nobody has corrected it since. */
+  readonly isEhbShareEstimated: boolean;
   readonly limits: Limits;
   /** By service code. The object has no prototype, so any text is a safe key. */
   readonly benefits: Readonly<Record<string, BenefitTerms>>;
@@ -83,7 +85,13 @@ const adultDental = ['routine-dental-adult', 'basic-dental-adult', 'major-dental
 export const noCharge = toQuotedTerms({ covered: true, copay: 0, deductibleApplies: 'no' });
 
 export function toPlanCard(plan: Plan): PlanCard {
-  const { fictional, hsaEligible, referralRequired, designType = '' } = plan.attributes ?? {};
+  const {
+    fictional,
+    estimatedEhbShare,
+    hsaEligible,
+    referralRequired,
+    designType = '',
+  } = plan.attributes ?? {};
   const benefits: Record<string, BenefitTerms> = Object.create(null);
   for (const benefit of plan.benefits ?? [])
     if (benefit.code !== undefined) benefits[benefit.code] = toQuotedTerms(benefit);
@@ -109,6 +117,7 @@ export function toPlanCard(plan: Plan): PlanCard {
     diabetesCost: plan.diabetesCost,
     kind,
     isFictional: isYes(fictional),
+    isEhbShareEstimated: Number(estimatedEhbShare) === plan.ehbShare,
     isHsaEligible: hsaEligible === undefined ? undefined : isYes(hsaEligible),
     needsReferral: referralRequired === undefined ? undefined : isYes(referralRequired),
     hasChildDental: plan.benefits?.length ? childDental.every(isCovered) : undefined,

@@ -33,6 +33,7 @@ const quotes = [
   ask(plans, { people: [40, 70, { age: 30, needsCoverage: false }], income: 60_000 }, { state: 'CA' }),
   ask(plans, { people: [40, { age: 30, needsCoverage: false, hasOtherPlan: true }], income: 45_000 }),
   ask(plans, { market: 'small-group' }),
+  ask([makePlan('a', 500, { ehbShare: 0.995, attributes: { estimatedEhbShare: '0.995' } })], {}),
   ...[50, 900, undefined].map((employeePremium) =>
     ask(plans, { jobOffer: { employee: 0, employeePremium } }),
   ),
