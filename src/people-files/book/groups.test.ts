@@ -1,7 +1,8 @@
 import { expect, test } from 'bun:test';
 import { askRenewal, limits, plan, toTestId } from '../../plan/renewal/renewal.fixture.ts';
 import { describeClient, findGroup, listAllGroups, listGroups } from './groups.ts';
-import { renewBook } from './renew-book.ts';
+import { findIncrease, renewBook } from './renew-book.ts';
+import { listNotes, listWarnings } from './report.ts';
 
 const planId = toTestId('A1');
 const previousPlans = [{ objectId: `example.com:${planId}:2026`, metalLevel: 'Silver' }];
@@ -62,7 +63,7 @@ test.each([
 ])('a client belongs to %s (%#)', async (name, plans, client, options = {}) => {
   const [row] = await renewAll(plans, [client], options);
   expect(findGroup(row)).toBe(name);
-  const { title, text } = describeClient(row, '2026-11-27');
+  const { title, text } = describeClient(row);
   expect(`${title} | ${text}`).toMatch(/^\S.*\. \| \S.*\.$/);
   expect(title + text).not.toMatch(/undefined|NaN|–/);
 });
@@ -81,7 +82,7 @@ test('lists each client once, by urgency and then by what is at stake', async ()
 
 test('a client without a current plan gets the plans to start with', async () => {
   const [row] = await renewAll(cheaper(400), [{ client: { planId: '' } }]);
-  expect(describeClient(row, '2026-11-27')).toEqual({ title: 'Choose a plan.', text: 'B1, $400.' });
+  expect(describeClient(row)).toEqual({ title: 'Choose a plan.', text: 'B1, $400.' });
 });
 
 test.each([
@@ -102,7 +103,7 @@ test.each([
 test('an enrolled client has the new plan and the file’s premium, and no quote', async () => {
   const rows = await renewAll(calm, [{ client: { newPolicy } }]);
   expect(rows[0].quote).toBeUndefined();
-  expect(describeClient(rows[0], '2026-11-27')).toEqual({
+  expect(describeClient(rows[0])).toEqual({
     title: 'Enrolled in B1.',
     text: '$46 a month, from January 1, 2027.',
   });
@@ -110,9 +111,13 @@ test('an enrolled client has the new plan and the file’s premium, and no quote
 });
 
 test.each([
-  [[plan('B1', 500)], [{}], 'Deadline: December 31.'],
-  [cheaper(400), [{}], 'Deadline: January 15.'],
-  [cheaper(400), [{}, { client: { coverageEnds: '2026-12-30' } }], 'First deadline: December 30.'],
+  [[plan('B1', 500)], [{}], 'Deadline: December 31, for coverage from January 1.'],
+  [cheaper(400), [{}], 'Deadline: January 15, for coverage from February 1.'],
+  [
+    cheaper(400),
+    [{}, { client: { coverageEnds: '2026-12-30' } }],
+    'First deadline: December 30, for coverage from January 1.',
+  ],
   [
     calm,
     [{ people: [{ age: 65 }], client: { members: [{ birthDate: '1961-12-10' }] } }],
@@ -154,9 +159,7 @@ test('a plan off the exchange has no credit, but the alternatives do', async () 
   const [row] = await renewAll(calm, [{ income: 40_000, client: { isOffExchange: true } }]);
   expect(row.conclusion).toMatchObject({ before: 550, now: 560 });
   expect(findGroup(row)).toBe('large-saving');
-  expect(describeClient(row, '2026-11-27').text).toMatch(
-    /Moving to the Marketplace brings a credit of \$\d+/,
-  );
+  expect(describeClient(row).text).toMatch(/Moving to the Marketplace brings a credit of \$\d+/);
 });
 
 // 10.22% of $40,000 is $340.66 a month, and the lowest silver premium is $560.
@@ -167,7 +170,7 @@ test.each([
 ])('an ICHRA of %j can be declined if it is unaffordable', async (ichra, text) => {
   const [row] = await renewAll(calm, [{ ...noCredit, client: { ichra } }]);
   expect(row.quote.renewal.credit).toBe(0);
-  expect(describeClient(row, '2026-11-27').text).toMatch(text);
+  expect(describeClient(row).text).toMatch(text);
 });
 
 test.each([
@@ -183,5 +186,100 @@ test.each([
 test('after a cancellation, a client who qualifies for Medicaid is not sent to a plan at full price', async () => {
   const client = { newPolicy: { ...newPolicy, isCanceled: true } };
   const [row] = await renewAll(calm, [{ people: [{ age: 40, program: 'medicaid' }], client }]);
-  expect(describeClient(row, '2026-11-27').text).toStartWith('Apply for Medicaid.');
+  expect(describeClient(row).text).toStartWith('Apply for Medicaid.');
+});
+
+const on = (day) => ({ now: new Date(`${day}T12:00`) });
+const renewed = (policy) => ({ client: { newPolicy: { isCanceled: false, planId, ...policy } } });
+const intoB1 = { rows: [{ from: planId, to: toTestId('B1') }] };
+
+test.each([
+  ['the successor', 'large-saving', cheaper(400), renewed()],
+  ['the successor, by its name', 'large-saving', cheaper(400), renewed({ planId: 'A1' })],
+  ['the successor, without a credit', 'credit-lost', calm, { ...renewed(), ...losing }],
+  [
+    'the successor at another insurer',
+    'insurer-leaving',
+    [plan('B1', 500)],
+    renewed({ planId: toTestId('B1') }),
+    intoB1,
+  ],
+  ['the successor, with little change', 'no-action', calm, renewed({ netPremium: 555 })],
+  ['the successor, at an unexplained price', 'needs-checking', calm, renewed({ netPremium: 1166 })],
+  ['the successor, but chosen', 'enrolled', cheaper(400), renewed({ isAutomatic: false })],
+  ['the successor, from February', 'enrolled', cheaper(400), renewed({ start: '2027-02-01' })],
+  ['the successor, on the last day', 'large-saving', cheaper(400), renewed(), on('2027-01-15')],
+  ['the successor, after the last day', 'enrolled', cheaper(400), renewed(), on('2027-01-16')],
+  ['the successor, before Medicare', 'turning-65', calm, { ...renewed(), ...older }, on('2027-01-16')],
+  [
+    'assigned by the exchange',
+    'insurer-leaving',
+    [plan('B1', 500)],
+    renewed({ ...newPolicy, isAutomatic: true }),
+  ],
+  ['chosen and unpaid', 'unpaid', calm, renewed({ ...newPolicy, isUnpaid: true })],
+  ['the successor, and unpaid', 'unpaid', calm, renewed({ isUnpaid: true })],
+])('a new policy that is %s belongs to %s', async (_, group, plans, client, options = {}) => {
+  const [row] = await renewAll(plans, [client], options);
+  expect(findGroup(row)).toBe(group);
+});
+
+test('an automatic renewal keeps its advice, and adds what the file says', async () => {
+  const [row] = await renewAll(cheaper(400), [renewed({ isUnpaid: true })]);
+  expect(describeClient(row)).toEqual({
+    title: 'Switching saves $160 a month.',
+    text: expect.stringMatching(
+      /^B1, \$400\..* Probably renewed automatically into A1\. A premium is unpaid/,
+    ),
+  });
+});
+
+test.each([
+  ['2027-01-16', cheaper(400), {}, 'no-action', ''],
+  ['2027-01-16', [plan('A1', 560), plan('B1', 500, limits(2000, 10_500))], {}, 'no-action', ''],
+  [
+    '2027-06-10',
+    cheaper(400),
+    { people: [{ age: 40, isTribalMember: true }] },
+    'large-saving',
+    'Deadline: June 30, for coverage from July 1.',
+  ],
+  [
+    '2027-01-20',
+    [plan('B1', 500)],
+    {},
+    'insurer-leaving',
+    'Deadline: January 31, for coverage from February 1.',
+  ],
+  [
+    '2027-03-02',
+    [plan('B1', 500)],
+    {},
+    'insurer-leaving',
+    'Choosing a Marketplace plan now takes a life event.',
+  ],
+])('on %s, only those who can still switch are urged to (%#)', async (day, plans, client, name, due) => {
+  expect(listGroups(await renewAll(plans, [client], on(day)))).toMatchObject([{ name, due }]);
+});
+
+test('a book says if its year has no plans, and if it cannot tell an automatic renewal', async () => {
+  const rows = await renewAll([], [{}, { client: { planId: '', newPolicy } }]);
+  const renewals = { book: { planYear: 2027, notes: [] }, rows };
+  expect(rows.map(findGroup)).toEqual(['needs-checking', 'enrolled']);
+  expect(listWarnings(renewals)).toContain('No 2027 plans are loaded for these clients yet.');
+  expect(listNotes(renewals).join()).toContain('1 enrolled client has no earlier policy');
+});
+
+test('an automatic renewal’s increase follows the file, but is never measured from a full price', async () => {
+  const client = renewed({ netPremium: 570 });
+  const rows = await renewAll(calm, [client, { ...client, income: undefined }]);
+  expect(rows.map(findIncrease)).toEqual([20, undefined]);
+});
+
+test('an employee with an affordable offer is left out of a new policy, as in the plan finder', async () => {
+  const jobOffer = { employee: 0, employeePremium: 120, familyPremium: 950 };
+  const household = { people: [{ age: 36 }, { age: 34 }], income: 40_000, jobOffer };
+  const [row] = await renewAll(calm, [{ ...household, client: { planId: '' } }]);
+  expect(row.quote.picks[0].item).toMatchObject({ variant: '05', premium: 560 });
+  expect(describeClient(row).text).toEndWith('best for age 36. The price is only for age 34.');
 });

@@ -1,53 +1,67 @@
 /** Finds who already has a policy for the year to renew for. */
 import { groupBy } from '../../lib/group-by.ts';
-import { toPlain } from '../census/corrections.ts';
 import { findDeparture } from '../census/eligibility.ts';
-import { splitName } from '../census/names.ts';
 import { readStatus } from '../census/values.ts';
+import { unpaidStatuses } from '../census/vocabulary/cells.ts';
+import { isOneOf, toTopic } from '../census/vocabulary/phrases.ts';
 import type { NewPolicy } from './client.ts';
-import { listPhones } from './differences.ts';
-import { listCells, readDates, readTerm } from './policy-cells.ts';
+import { endsWithYear, listCells, readDates, readTerm } from './policy-cells.ts';
+import { indexPolicies, isSamePerson, listCovered } from './policy-index.ts';
+import { readIsAutomatic } from './renewal-cells.ts';
 import { findStatedNetPremium } from './stated.ts';
-import type { Listed, Policies, Policy } from './tax-households.ts';
+import { findSharedPhones, type Policies, type Policy } from './tax-households.ts';
 
 /**
- * Returns the households with their new policies. Whoever has only a new policy is a client, too, without a current plan.
+ * Returns the households with their new policies. Whoever has only a new policy is a client, too, unless
+ * the same plan is canceled in both years: that is a former client, who has lost no coverage.
  *
  * @param arriving the policies for `planYear`
+ * @param ended those of the year before that are no longer active
  */
 export function addNewPolicies(
   current: readonly Policies[],
   arriving: readonly Policy[],
+  ended: readonly Policy[],
   planYear: number,
-): Policies[] {
-  const index = new Map<string, Set<Policy>>();
-  const remember = (policy: Policy) => {
-    for (const key of listKeys(policy)) index.set(key, (index.get(key) ?? new Set<Policy>()).add(policy));
-  };
-  for (const policy of current.flat()) remember(policy);
+): { households: Policies[]; former: Policy[] } {
+  // Each year counts by itself, because a client may have a new last name.
+  const sharedPhones = new Set([...findSharedPhones(current.flat()), ...findSharedPhones(arriving)]);
+  const index = indexPolicies(current.flat(), sharedPhones);
   const added: Policy[] = [];
   const found = arriving.map((policy) => readNewPolicy(policy, planYear)).sort(byPrecedence);
   const pairs = found.flatMap((each) => {
     const { policy } = each;
-    const candidates = new Set(listKeys(policy).flatMap((key) => [...(index.get(key) ?? [])]));
-    const alike = [...candidates].filter((other) => haveSameHolder(policy, other));
-    // A client may have a new phone number, but the number tells namesakes apart.
-    const owners = alike.length > 1 ? alike.filter((other) => !haveOtherPhones(policy, other)) : alike;
+    const owners = index.findSameClient(policy);
     if (owners.length > 0) return owners.map((owner) => ({ ...each, owner }));
-    remember(policy);
+    index.add(policy);
     added.push(policy);
     return { ...each, owner: policy };
   });
   const byOwner = groupBy(pairs, ({ owner }) => owner);
   const update = (policy: Policy) => withNewPolicy(policy, byOwner.get(policy) ?? []);
-  const withoutPlan = ({ client, ...policy }: Policy): Policy => ({
-    ...policy,
-    client: { ...client, planId: '', insurer: '', stated: [] },
-  });
-  return [
-    ...current.map(([first, ...others]): Policies => [update(first), ...others.map(update)]),
-    ...added.map((policy): Policies => [withoutPlan(update(policy))]),
-  ];
+  const households = current.map(([first, ...others]): Policies => [update(first), ...others.map(update)]);
+  const former: Policy[] = [];
+  const endedIndex = indexPolicies(ended, sharedPhones);
+  for (const policy of added.map(update)) {
+    const earlier = endedIndex.findSameClient(policy);
+    if (earlier.some((each) => isCanceledTwice(each, policy))) former.push(policy);
+    else households.push([withExpiredPlan(policy, earlier, planYear)]);
+  }
+  return { households, former };
+}
+
+/** Unlike a terminated policy, a canceled one never took effect (45 CFR 155.430(e)). */
+const neverBegan = ({ rows: [row] }: Policy): boolean =>
+  listCells(row, 'status').some(({ text }) => /^cancel/i.test(text));
+
+const isCanceledTwice = (earlier: Policy, { client: { newPolicy } }: Policy): boolean =>
+  neverBegan(earlier) && newPolicy?.isCanceled === true && newPolicy.planId === earlier.client.planId;
+
+/** From January, an export may call last year's policy inactive. If it ran through December, it is the one to renew. */
+function withExpiredPlan(policy: Policy, earlier: readonly Policy[], planYear: number): Policy {
+  const expired = earlier.find((each) => endsWithYear(each.rows[0], planYear - 1) && !neverBegan(each));
+  const { planId = '', insurer = '', stated = [] } = expired?.client ?? {};
+  return { ...policy, client: { ...policy.client, planId, insurer, stated } };
 }
 
 interface Found {
@@ -64,6 +78,10 @@ const byPrecedence = (a: Found, b: Found): number =>
   Number(isActive(b)) - Number(isActive(a)) ||
   (b.newPolicy.start ?? '').localeCompare(a.newPolicy.start ?? '');
 
+const [isUnpaidStatus, unpaid] = [isOneOf(unpaidStatuses), toTopic(`unpaid, ${unpaidStatuses}`)];
+/** Such as `PendingEffectuation` or `Active - binder due`. */
+const saysUnpaid = ({ text }: { text: string }): boolean => isUnpaidStatus(text) || unpaid.isIn(text);
+
 function readNewPolicy(policy: Policy, planYear: number): Found {
   const { client, rows } = policy;
   const [row] = rows;
@@ -75,16 +93,18 @@ function readNewPolicy(policy: Policy, planYear: number): Found {
     ({ day }) => day.length === 10 && day <= lastUncovered,
   );
   const isCanceled = hasEnded || findDeparture(row) !== undefined;
-  const unclear = rows
-    .flatMap((each) => listCells(each, 'status'))
-    .find(({ text }) => (readStatus(text) ?? 'left') === 'left');
+  const statuses = rows.flatMap((each) => listCells(each, 'status'));
+  const netPremium = findStatedNetPremium(client.stated);
+  const unclear = statuses.find(({ text }) => (readStatus(text) ?? 'left') === 'left');
   const newPolicy = {
     isCanceled,
+    isAutomatic: readIsAutomatic(row),
+    isUnpaid: (!isCanceled && netPremium !== 0 && statuses.some(saysUnpaid)) || undefined,
     planId: client.planId,
     planName: listCells(row, 'planName')[0]?.text,
     insurer: client.insurer || undefined,
     start: isDay ? start : undefined,
-    netPremium: findStatedNetPremium(client.stated),
+    netPremium,
   };
   return { policy, newPolicy, doubt: isCanceled ? undefined : unclear?.quoted };
 }
@@ -102,51 +122,8 @@ function withNewPolicy(policy: Policy, found: readonly Found[]): Policy {
     (person) => !enrolled.some((other) => isSamePerson(person, other)),
   );
   const missingPeople = (isActive(first) && missing.length) || undefined;
-  return { ...policy, client: { ...client, newPolicy: { ...first.newPolicy, missingPeople } } };
-}
-
-const listCovered = ({ people }: Policy): Listed[] =>
-  people.filter(({ person }) => person.needsCoverage !== false);
-
-const toBirth = ({ member }: Listed): string => member.birthDate ?? toPlain(member.name);
-
-function isSamePerson(one: Listed, other: Listed): boolean {
-  const names = [toPlain(one.member.name), toPlain(other.member.name)];
-  return (
-    toBirth(one) === toBirth(other) &&
-    Math.abs(one.person.age - other.person.age) <= 1 &&
-    (names.includes('') || names[0] === names[1])
-  );
-}
-
-/**
- * Two policies of one client share a person, and either an ID or two of the last name, the place, and the phone. An
- * application has a new ID each year, so another ID proves nothing. In doubt, nobody is taken to have enrolled.
- */
-function listKeys(policy: Policy): string[] {
-  const [row] = policy.rows;
-  const [last, place] = [splitName(row.name).last, policy.home.zipCode ?? policy.home.county];
-  const [phone] = listPhones(row);
-  const clues = [[row.key], [last, place], [last, phone], [place, phone]].filter((clue) =>
-    clue.every(Boolean),
-  );
-  return listCovered(policy).flatMap((person) =>
-    clues.map((clue) => JSON.stringify([toBirth(person), clue])),
-  );
-}
-
-/** Whether both have the same holder, or spouses have swapped that role. */
-function haveSameHolder(one: Policy, other: Policy): boolean {
-  const [own, others] = [listCovered(one), listCovered(other)];
-  const findHolder = ([holder]: readonly Listed[], people: readonly Listed[]) =>
-    holder === undefined ? -1 : people.findIndex((each) => isSamePerson(holder, each));
-  const positions = [findHolder(own, others), findHolder(others, own)];
-  if (positions.includes(0)) return true;
-  // A spouse's columns often have no name, so a stranger with the same date of birth could pass for them.
-  return positions.some((at) => at > 0) && !haveOtherPhones(one, other);
-}
-
-function haveOtherPhones(...policies: readonly [Policy, Policy]): boolean {
-  const [own = [], others = []] = policies.map(({ rows: [row] }) => listPhones(row));
-  return own.length > 0 && others.length > 0 && !own.some((phone) => others.includes(phone));
+  // No renewal moves a plan onto the exchange.
+  const hasMoved = client.isOffExchange && !first.policy.client.isOffExchange;
+  const newPolicy = { ...first.newPolicy, missingPeople, ...(hasMoved && { isAutomatic: false }) };
+  return { ...policy, client: { ...client, newPolicy } };
 }

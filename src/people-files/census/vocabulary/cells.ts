@@ -47,6 +47,11 @@ export const waivers = 'w, waiv*, declin*';
 export const jobKinds = `ft, pt, full, part, full/part time*, regular*, permanent, salar*, hourly*, [non] exempt*,
   ee, employee*, single, married, divorced, widowed`;
 
+/** The client has enrolled, but a premium is due. */
+export const unpaidStatuses = `pending effectuation, pending/awaiting/unpaid [first/initial] binder/payment/premium,
+  pending/awaiting binder payment, [first/initial] binder/payment/premium due/pending/unpaid, binder not paid,
+  [in] grace period, delinquent, past due`;
+
 export const statuses = [
   ['waived', 'waiv*, declin*'],
   [
@@ -56,7 +61,33 @@ export const statuses = [
   ],
   [
     'active',
-    `a, active*, employed*, loa, [on] leave*, cobra*, eligible*, enroll*, effectuated*, current*, new*, ${jobKinds}`,
+    `a, active*, employed*, loa, [on] leave*, cobra*, eligible*, enroll*, effectuated*, current*, new*, ${jobKinds},
+    ${unpaidStatuses}`,
+  ],
+] as const;
+
+/** Where a plan was bought. Direct enrollment is a way into the Marketplace, so `Direct` alone says neither. */
+export const exchangeSides = [
+  [
+    'on',
+    `on [ex], [on] [the] exchange/marketplace/hix, ffm, ffe, sbm [fp], sbe [fp], healthcare gov, hc gov, healthsherpa,
+    federal/state [based] [exchange/marketplace], federally facilitated exchange/marketplace,
+    ede, enhanced/classic direct enrollment`,
+  ],
+  [
+    'off',
+    `off [ex/market], off/non/outside [the] exchange/marketplace/hix [plan/policy/only/direct],
+    not on [the] exchange/marketplace, direct to/with/from [the] carrier/insurer, carrier direct`,
+  ],
+] as const;
+
+/** Whether a client has an ICHRA. */
+export const ichraMarks = [
+  [true, '[has] ichra, active, enrolled, accepted, offered, member, participant, participating'],
+  [
+    false,
+    `none, no/non/not ichra, ineligible, not eligible/offered/enrolled/participating, declin*, waiv*, opt/opted out,
+    inactive, ended, terminated`,
   ],
 ] as const;
 
