@@ -324,6 +324,7 @@ paths:
             Validates the plan without writing it, even if it already exists. A dry run does not check whether its IDs
             are in use.
           schema: { type: boolean, default: false }
+        - $ref: '#/components/parameters/ChangeSet'
       requestBody:
         required: true
         content:
@@ -357,7 +358,7 @@ paths:
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '408': { $ref: '#/components/responses/BodyTimeout' }
         '409': { $ref: '#/components/responses/Conflict' }
-        '413': { $ref: '#/components/responses/TooLarge' }
+        '413': { $ref: '#/components/responses/TooLargeOrTooMany' }
         '415': { $ref: '#/components/responses/UnsupportedMediaType' }
         '422': { $ref: '#/components/responses/InvalidOrReused' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
@@ -708,6 +709,7 @@ paths:
         - $ref: '#/components/parameters/OnBehalfOf'
         - $ref: '#/components/parameters/ChangeReason'
         - $ref: '#/components/parameters/Prefer'
+        - $ref: '#/components/parameters/ChangeSet'
       requestBody:
         required: true
         content:
@@ -743,7 +745,7 @@ paths:
         '408': { $ref: '#/components/responses/BodyTimeout' }
         '409': { $ref: '#/components/responses/Owned' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
-        '413': { $ref: '#/components/responses/TooLarge' }
+        '413': { $ref: '#/components/responses/TooLargeOrTooMany' }
         '415': { $ref: '#/components/responses/UnsupportedMediaType' }
         '422': { $ref: '#/components/responses/Invalid' }
         '428': { $ref: '#/components/responses/PreconditionRequired' }
@@ -776,6 +778,7 @@ paths:
         - $ref: '#/components/parameters/OnBehalfOf'
         - $ref: '#/components/parameters/ChangeReason'
         - $ref: '#/components/parameters/Prefer'
+        - $ref: '#/components/parameters/ChangeSet'
       requestBody:
         required: true
         content:
@@ -847,6 +850,7 @@ paths:
         - $ref: '#/components/parameters/OnBehalfOf'
         - $ref: '#/components/parameters/ChangeReason'
         - $ref: '#/components/parameters/Prefer'
+        - $ref: '#/components/parameters/ChangeSet'
       responses:
         '204':
           description: Deleted.
@@ -910,6 +914,7 @@ paths:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Cursor'
         - $ref: '#/components/parameters/ChangeToken'
+        - $ref: '#/components/parameters/HasChangeSets'
       responses:
         '200':
           description: A page of revisions.
@@ -976,6 +981,7 @@ paths:
         - $ref: '#/components/parameters/OnBehalfOf'
         - $ref: '#/components/parameters/ChangeReason'
         - $ref: '#/components/parameters/Prefer'
+        - $ref: '#/components/parameters/ChangeSet'
       responses:
         '200':
           description: Undone. Returns the whole plan.
@@ -993,6 +999,7 @@ paths:
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '409': { $ref: '#/components/responses/OwnedOrContradicted' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
+        '413': { $ref: '#/components/responses/TooManyPlans' }
         '422': { $ref: '#/components/responses/InvalidWithoutChange' }
         '428': { $ref: '#/components/responses/PreconditionRequired' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
@@ -1070,6 +1077,143 @@ paths:
         '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
 
+  /v1/transactions:
+    post:
+      operationId: createTransaction
+      tags: [plans]
+      summary: Write several plans together
+      description: |
+        Stores all of the writes, or none. Each plan gets its own revision, and all of them share one change set. A quote
+        for one county and year sees either all of the writes or none. Searches, exports, pages of the feed, and separate
+        reads can see some before others.
+
+        A refusal has the problem of the first write that failed, and `errors` lists the failures of all writes, such as
+        `/writes/1/revision`.
+
+        The plans must belong to one organization, and no `objectId` may appear twice or move between them. Together they
+        can have 2 MiB and 4,000 objects, counting the larger of each plan's stored and new versions. A larger
+        transaction returns 413.
+      security:
+        - oauth: ['plans:write']
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/OnBehalfOf'
+        - $ref: '#/components/parameters/ChangeReason'
+        - $ref: '#/components/parameters/ChangeSet'
+        - $ref: '#/components/parameters/Prefer'
+        - name: isDryRun
+          in: query
+          description: Checks everything and stores nothing. Ignores `Idempotency-Key`.
+          schema: { type: boolean, default: false }
+      requestBody:
+        required: true
+        x-max-bytes: 2097152
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/Transaction' }
+      responses:
+        '200':
+          description: 'All writes are stored or, in a dry run, would be. `Prefer: return=minimal` changes nothing here.'
+          headers:
+            Change-Token: { $ref: '#/components/headers/ChangeToken' }
+            Idempotency-Replayed: { $ref: '#/components/headers/IdempotencyReplayed' }
+            Indexing-State: { $ref: '#/components/headers/IndexingState' }
+            Preference-Applied: { $ref: '#/components/headers/PreferenceApplied' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/TransactionResult' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '408': { $ref: '#/components/responses/BodyTimeout' }
+        '409': { $ref: '#/components/responses/TransactionConflict' }
+        '412': { $ref: '#/components/responses/OutdatedWrite' }
+        '413': { $ref: '#/components/responses/TooLargeOrTooMany' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '422': { $ref: '#/components/responses/InvalidTransaction' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
+        '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
+
+  /v1/change-sets:
+    get:
+      operationId: listChangeSets
+      tags: [plans]
+      summary: List change sets
+      description: >-
+        Returns the newest 200 change sets that have a write in the period, newest first. To undo one, list its revisions
+        with `listAllRevisions`, and send an `undo` for each to `createTransaction`.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - $ref: '#/components/parameters/HistoryOrg'
+        - $ref: '#/components/parameters/HistoryFrom'
+        - $ref: '#/components/parameters/HistoryTo'
+        - $ref: '#/components/parameters/ChangeToken'
+      responses:
+        '200':
+          description: The change sets.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/ChangeSets' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/revisions:
+    get:
+      operationId: listAllRevisions
+      tags: [plans]
+      summary: List the revisions of all plans
+      description: >-
+        Returns the writes that match all given filters, newest first, including deletions. Send a `Change-Token` to be
+        sure that a write is included. With `changeSet`, the response includes every write so far, or is 503 if the
+        history is too far behind.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - $ref: '#/components/parameters/HistoryOrg'
+        - $ref: '#/components/parameters/HistoryFrom'
+        - $ref: '#/components/parameters/HistoryTo'
+        - name: changeSet
+          in: query
+          description: Only the writes of this change set.
+          schema: { $ref: '#/components/schemas/ChangeSetId' }
+        - name: operation
+          in: query
+          description: Only this kind of write.
+          schema: { $ref: '#/components/schemas/RevisionOperation' }
+        - name: objectId
+          in: query
+          style: form
+          explode: true
+          description: Only the writes of these plans. Repeat the parameter for up to 20 plans.
+          schema: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/ObjectId' } }
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/ChangeToken'
+      responses:
+        '200':
+          description: A page of revisions.
+          headers:
+            Link: { $ref: '#/components/headers/NextLink' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/PlanRevisionPage' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
   /v1/objects/{objectId}:
     parameters:
       - $ref: '#/components/parameters/ObjectId'
@@ -1135,6 +1279,11 @@ paths:
       description: Returns what the organization has declared for a state and plan year.
       security:
         - oauth: ['plans:read']
+      parameters:
+        - name: hasOptionalPlans
+          in: query
+          description: Whether to include `optionalPlans`.
+          schema: { type: boolean, default: false }
       responses:
         '200':
           description: The declaration.
@@ -1457,6 +1606,7 @@ paths:
         - $ref: '#/components/parameters/Since'
         - $ref: '#/components/parameters/ChangesLimit'
         - $ref: '#/components/parameters/LastEventId'
+        - $ref: '#/components/parameters/HasChangeSets'
       responses:
         '200':
           description: The changes after the position.
@@ -1481,6 +1631,43 @@ paths:
         '403': { $ref: '#/components/responses/Forbidden' }
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '410': { $ref: '#/components/responses/Gone' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/manifest:
+    get:
+      operationId: getManifest
+      tags: [feed]
+      summary: List the current revision of every plan
+      description: >-
+        Lets a mirror catch up without a full export. Read all pages, fetch the plans whose revisions differ from yours
+        with `Cache-Control: no-cache`, and drop those that are not listed. Then follow `changes` from the first page's
+        `Change-Token`. A plan that changes while you read is listed again on a later page.
+      security:
+        - oauth: ['plans:read']
+      parameters:
+        - name: limit
+          in: query
+          description: Maximum number of plans per page.
+          schema: { type: integer, minimum: 1, maximum: 1000, default: 1000 }
+        - $ref: '#/components/parameters/Cursor'
+      responses:
+        '200':
+          description: A page of plans, least recently changed first.
+          headers:
+            Link: { $ref: '#/components/headers/NextLink' }
+            Change-Token:
+              description: The position of the feed when this page was read.
+              required: true
+              schema: { $ref: '#/components/schemas/Position' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Manifest' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/Unavailable' }
@@ -1745,6 +1932,7 @@ paths:
           description: With `handling=strict` (RFC 7240), the import rejects the same plans as a strict write.
           schema: { type: string, maxLength: 1024 }
           example: handling=strict
+        - $ref: '#/components/parameters/ChangeSet'
       requestBody:
         required: true
         content:
@@ -1983,7 +2171,7 @@ components:
       in: header
       description: >-
         A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same
-        key and body returns the first response instead of creating another plan. Reusing the key with a different body
+        key and body returns the first response instead of writing again. Reusing the key with a different body
         returns 422.
       schema: { type: string, minLength: 1, maxLength: 255 }
       example: 8e03978e-40d5-43e8-bc93-6894a57f9324
@@ -2010,6 +2198,35 @@ components:
       description: Why you are making this change. The history shows it under `statedByClient`.
       schema: { $ref: '#/components/schemas/HeaderText' }
       example: The insurer corrected its rates
+    ChangeSet:
+      name: Change-Set
+      in: header
+      description: >-
+        A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together.
+        `Change-Reason` is its name. A transaction without this header gets a new ID.
+      schema: { $ref: '#/components/schemas/ChangeSetId' }
+    HasChangeSets:
+      name: hasChangeSets
+      in: query
+      description: Whether `statedByClient` includes `changeSet`.
+      schema: { type: boolean, default: false }
+    HistoryOrg:
+      name: org
+      in: query
+      description: Only this organization's writes. Useful with a token that sees several.
+      schema: { $ref: '#/components/schemas/Org' }
+    HistoryFrom:
+      name: from
+      in: query
+      description: Only writes at this time or later.
+      schema: { type: string, format: date-time }
+      example: '2026-03-01T00:00:00Z'
+    HistoryTo:
+      name: to
+      in: query
+      description: Only writes before this time.
+      schema: { type: string, format: date-time }
+      example: '2036-03-01T00:00:00Z'
     Prefer:
       name: Prefer
       in: header
@@ -2198,6 +2415,22 @@ components:
         `objectId` in the plan is now in use by another plan (`object-owned`). `errors` lists the conflicts.
       content: *problem
       x-problems: [undo-conflict, object-owned]
+    TransactionConflict:
+      description: >-
+        A new plan already exists (`already-exists`), an `objectId` is in use by another plan (`object-owned`), or later
+        revisions contradict an undo (`undo-conflict`). Nothing was written.
+      content: *problem
+      x-problems: [already-exists, object-owned, undo-conflict]
+    OutdatedWrite:
+      description: A plan has changed since you read it; `errors` lists which. Nothing was written.
+      content: *problem
+      x-problems: [precondition-failed]
+    InvalidTransaction:
+      description: >-
+        A write is invalid, or an undo would make its plan invalid; `errors` lists what to fix. Or the `Idempotency-Key`
+        was already used with a different body.
+      content: *problem
+      x-problems: [invalid-body, invalid-result, idempotency-key-reused]
     Rebuilding:
       description: Another rebuild is running.
       headers:
@@ -2227,6 +2460,14 @@ components:
       description: The body, or the resulting plan, exceeds the size limit.
       content: *problem
       x-problems: [body-too-large]
+    TooManyPlans:
+      description: The organization has as many plans as the operator allows.
+      content: *problem
+      x-problems: [too-many-plans]
+    TooLargeOrTooMany:
+      description: The request exceeds a size limit, or the organization would have more plans than the operator allows.
+      content: *problem
+      x-problems: [body-too-large, too-many-plans]
     UnsupportedMediaType:
       description: >-
         The `Content-Type` is missing or not supported by this operation, or the body has a `Content-Encoding`.
@@ -2338,6 +2579,15 @@ components:
       properties:
         onBehalfOf: { type: string, description: The person the change was made for., example: Joëlle Baker }
         reason: { type: string, example: The insurer corrected its rates }
+        changeSet:
+          $ref: '#/components/schemas/ChangeSetId'
+          description: Only in `listAllRevisions`, or with `hasChangeSets=true`.
+    ChangeSetId:
+      type: string
+      pattern: '^[A-Za-z0-9._:~-]{1,128}$'
+      x-pattern-words: 'must be 1 to 128 letters, digits or . _ : ~ -'
+      description: Identifies the writes of one change within an organization.
+      example: 5d1e08b2
     EntityTag:
       type: string
       pattern: '^"[A-Za-z0-9._~-]{1,64}"$'
@@ -2844,6 +3094,100 @@ components:
       x-pattern-words: must be a JSON Pointer (RFC 6901), which is empty or starts with /
       description: JSON Pointer (RFC 6901).
       example: /planType
+    Transaction:
+      type: object
+      additionalProperties: false
+      required: [writes]
+      example:
+        writes:
+          - action: put
+            objectId: harbor-gold
+            revision: 0
+            plan:
+              objectId: harbor-gold
+              objectType: plan
+              _org: example.com
+              planType: HMO
+              creationDate: 12-01-2026
+              linkedPlanServices: []
+              planCostShares: { objectId: harbor-gold-costs, objectType: membercostshare, _org: example.com, deductible: 1500, copay: 25 }
+      properties:
+        writes:
+          type: array
+          minItems: 1
+          maxItems: 50
+          items: { $ref: '#/components/schemas/TransactionWrite' }
+        updatesBenchmark:
+          type: boolean
+          description: >-
+            Whether the market itself is changing, so that tax credits should follow. In a declared market, a new silver
+            or dental plan then counts toward the benchmark, and one that is deleted or leaves a county is not reported
+            as missing. The plan needs a `state` and a `planYear`. See `optionalPlans`.
+    TransactionWrite:
+      type: object
+      additionalProperties: false
+      required: [action, objectId, revision]
+      properties:
+        action:
+          type: string
+          enum: [put, delete, undo]
+          description: >-
+            `put` creates or replaces the plan. `undo` reverses one revision and keeps later changes, and also needs the
+            scope `plans:read`. Undoing a creation deletes the plan, unless it has been edited. What is already undone is
+            `unchanged`.
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        revision:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 9007199254740991
+          description: >-
+            For `put` and `delete`, the plan's current revision, which is its `ETag` without the quotes, or 0 to create
+            it. For `undo`, the revision to reverse.
+        plan:
+          $ref: '#/components/schemas/Plan'
+          description: Required for `put`, and not allowed otherwise.
+    TransactionResult:
+      type: object
+      additionalProperties: false
+      required: [changeSet, items]
+      properties:
+        changeSet: { $ref: '#/components/schemas/ChangeSetId' }
+        items:
+          type: array
+          description: One for each write, in the same order.
+          maxItems: 50
+          items: { $ref: '#/components/schemas/TransactionItem' }
+    TransactionItem:
+      type: object
+      additionalProperties: false
+      required: [objectId, outcome, revision]
+      properties:
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        outcome: { type: string, enum: [created, replaced, deleted, unchanged] }
+        revision:
+          type: integer
+          format: int64
+          minimum: 0
+          description: >-
+            The revision of this write. If it is `unchanged`, and in a dry run, the plan's current revision, or 0 if
+            there is no plan.
+    Manifest:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items:
+          type: array
+          maxItems: 1000
+          items:
+            type: object
+            additionalProperties: false
+            required: [objectId, revision]
+            properties:
+              objectId: { $ref: '#/components/schemas/ObjectId' }
+              revision: { $ref: '#/components/schemas/RevisionNumber' }
+        cursor: { $ref: '#/components/schemas/NextCursor' }
     ImportLine:
       description: The result of one line of an import.
       oneOf:
@@ -3001,6 +3345,14 @@ components:
               kind: { type: string, enum: [silver, dental] }
               counties: { type: array, minItems: 1, maxItems: 400, items: { $ref: '#/components/schemas/County' }, description: Omit for all counties in the state. }
               objectIds: { type: array, minItems: 1, maxItems: 5000, items: { $ref: '#/components/schemas/ObjectId' } }
+        optionalPlans:
+          type: array
+          description: >-
+            Plans that count toward the benchmark wherever they are sold, and are never reported as missing. A
+            transaction with `updatesBenchmark` adds to this list. Sending `benchmarkPlans` without it removes the plans
+            that those name.
+          maxItems: 5000
+          items: { $ref: '#/components/schemas/ObjectId' }
         zipCodes:
           type: array
           description: 'The counties that each ZIP code is in, including those in other states. The list applies to all plan years; where lists differ, the newest year''s wins.'
@@ -4119,6 +4471,57 @@ components:
         actor: { $ref: '#/components/schemas/Actor' }
         statedByClient: { $ref: '#/components/schemas/StatedByClient' }
         _org: { $ref: '#/components/schemas/RevisionOrg' }
+    PlanRevisionPage:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items:
+          type: array
+          maxItems: 100
+          items: { $ref: '#/components/schemas/PlanRevision' }
+        cursor: { $ref: '#/components/schemas/NextCursor' }
+    PlanRevision:
+      type: object
+      additionalProperties: false
+      required: [objectId, revision, operation, at, actor, _org]
+      properties:
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        revision: { $ref: '#/components/schemas/RevisionNumber' }
+        operation: { $ref: '#/components/schemas/RevisionOperation' }
+        at: { type: string, format: date-time }
+        actor: { $ref: '#/components/schemas/Actor' }
+        statedByClient: { $ref: '#/components/schemas/StatedByClient' }
+        _org: { $ref: '#/components/schemas/RevisionOrg' }
+    ChangeSets:
+      type: object
+      additionalProperties: false
+      required: [items, isComplete]
+      properties:
+        items:
+          type: array
+          maxItems: 200
+          items: { $ref: '#/components/schemas/ChangeSetSummary' }
+        isComplete: { type: boolean, description: False if there are more. Use `to` or `org` to list them. }
+    ChangeSetSummary:
+      type: object
+      description: Describes all writes of a change set, including those outside the requested period.
+      additionalProperties: false
+      required: [changeSet, _org, actors, firstAt, lastAt, created, changed, deleted]
+      properties:
+        changeSet: { $ref: '#/components/schemas/ChangeSetId' }
+        _org: { $ref: '#/components/schemas/RevisionOrg' }
+        reason: { type: string, description: The most frequent `Change-Reason` of its writes. }
+        actors:
+          type: array
+          description: Up to five, those with the most writes first.
+          maxItems: 5
+          items: { $ref: '#/components/schemas/Actor' }
+        firstAt: { type: string, format: date-time }
+        lastAt: { type: string, format: date-time }
+        created: { type: integer, format: int64, minimum: 0, description: Writes that created a plan. }
+        changed: { type: integer, format: int64, minimum: 0, description: Writes that replaced or patched one. }
+        deleted: { type: integer, format: int64, minimum: 0, description: Writes that deleted one. }
     Revision:
       type: object
       additionalProperties: false
@@ -5609,7 +6012,7 @@ components:
           'urn:planbase:problem:undo-conflict',
           'urn:planbase:problem:too-old', 'urn:planbase:problem:cursor-expired',
           'urn:planbase:problem:precondition-failed', 'urn:planbase:problem:body-too-large',
-          'urn:planbase:problem:head-too-large',
+          'urn:planbase:problem:too-many-plans', 'urn:planbase:problem:head-too-large',
           'urn:planbase:problem:unsupported-media-type', 'urn:planbase:problem:invalid-body',
           'urn:planbase:problem:invalid-result', 'urn:planbase:problem:patch-not-applicable',
           'urn:planbase:problem:idempotency-key-reused', 'urn:planbase:problem:precondition-required',
@@ -5720,6 +6123,10 @@ x-problems:
     status: 413
     title: Request body too large
     detail: Send a smaller body.
+  too-many-plans:
+    status: 413
+    title: Organization has too many plans
+    detail: Delete plans that you no longer need, or ask the operator to raise `PLANS_PER_ORG`.
   unsupported-media-type:
     status: 415
     title: Unsupported media type

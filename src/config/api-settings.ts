@@ -60,6 +60,11 @@ export const requestSettings = {
     600_000,
     'Requests per minute per organization, in each process',
   ),
+  plansPerOrg: optional(
+    'PLANS_PER_ORG',
+    integer(1, 1_000_000_000),
+    'Plans that one organization can store, counting each variant. Unlimited by default',
+  ),
   publicOrg: optional(
     'PUBLIC_ORG',
     organization,

@@ -1,5 +1,8 @@
 import { errors } from '@elastic/elasticsearch';
 import { sharedFormat } from '../format.ts';
+import { delay } from '../lib/delay.ts';
+import { toReason } from '../lib/error-reason.ts';
+import type { Logger } from '../lib/log.ts';
 import type { BulkStep } from './bulk.ts';
 import type { Search } from './client.ts';
 import { ensureIndex } from './indices.ts';
@@ -14,7 +17,13 @@ const properties = {
   operation: { type: 'keyword' },
   org: { type: 'keyword' },
   actor: { type: 'keyword', ignore_above: 8_191 },
-  statedByClient: { properties: { onBehalfOf: { type: 'keyword' }, reason: { type: 'keyword' } } },
+  statedByClient: {
+    properties: {
+      onBehalfOf: { type: 'keyword' },
+      reason: { type: 'keyword' },
+      changeSet: { type: 'keyword' },
+    },
+  },
   at: { type: 'date', format: 'epoch_millis' },
   trace: { type: 'keyword' },
   // The plan as text, so that the exact bytes are returned. It is never parsed.
@@ -41,7 +50,9 @@ export interface HistoryDocument {
   readonly operation: string;
   readonly org: string;
   readonly actor: string;
-  readonly statedByClient?: { readonly onBehalfOf?: string; readonly reason?: string } | undefined;
+  readonly statedByClient?:
+    | { readonly onBehalfOf?: string; readonly reason?: string; readonly changeSet?: string }
+    | undefined;
   /** Milliseconds since 1970. */
   readonly at: number;
   readonly trace: string;
@@ -66,8 +77,32 @@ export async function ensureHistory(
     settings: { index: settings },
     mappings: { dynamic: 'strict', _routing: { required: true }, _meta: labelFor(store), properties },
   });
+  await addNewerProperties(search, index);
+}
+
+async function addNewerProperties(search: Search, index: string, signal?: AbortSignal): Promise<void> {
   const { statedByClient } = properties;
-  await search.indices.putMapping({ index, properties: { statedByClient } });
+  await search.indices.putMapping({ index, properties: { statedByClient } }, { ...(signal && { signal }) });
+}
+
+const extendEveryMs = 500;
+
+/**
+ * Adds this version's properties to the history as soon as it can be reached. The mapping is strict, so consumers of an
+ * earlier version could otherwise not store what a newer API writes.
+ */
+export async function extendHistoryMapping(
+  search: Search,
+  logger: Logger,
+  signal: AbortSignal,
+): Promise<void> {
+  for (; !signal.aborted; await delay(extendEveryMs, signal)) {
+    try {
+      return await addNewerProperties(search, search.names.history, signal);
+    } catch (error) {
+      logger.debug({ reason: toReason(error) }, 'history mapping not extended');
+    }
+  }
 }
 
 /** Adds the id of the store and the format to a history index of format 1, which has neither. */
@@ -92,44 +127,57 @@ export function refreshHistory(search: Search): Promise<void> {
 const maxRefreshMs = 1_000;
 
 /**
- * Returns revisions of a plan, newest first: from `from` on and below `before`, and only those of `org`, and stored at
- * `atMs` or earlier, if these are given. Queries all shards, like `findDocuments`. Throws `Failure('unavailable')`.
- *
- * While a node does not answer, the newest revisions may be missing, unless the result must be `current`.
+ * Prepares the history for queries. While a node does not answer, they may miss the newest revisions, unless they must be
+ * `current`. Throws `Failure('unavailable')`.
+ */
+export async function refreshForQueries(search: Search, current: boolean): Promise<void> {
+  const refreshed = refreshHistory(search);
+  await (current ? refreshed : Promise.race([refreshed.catch(() => {}), Bun.sleep(maxRefreshMs)]));
+}
+
+/** The revisions that a caller may see. */
+export interface HistoryScope {
+  /** Undefined for all organizations. */
+  readonly org: string | undefined;
+  /** The first revision of the store. */
+  readonly from: string;
+}
+
+export interface RevisionFilter extends HistoryScope {
+  readonly plans?: readonly string[] | undefined;
+  readonly changeSets?: readonly string[] | undefined;
+  readonly operation?: string | undefined;
+  /** The earliest and the latest time, in milliseconds since 1970. */
+  readonly sinceMs?: number | undefined;
+  readonly atMs?: number | undefined;
+}
+
+export const changeSetField = 'statedByClient.changeSet';
+
+export function toClauses({ org, from, plans, changeSets, operation, sinceMs, atMs }: RevisionFilter) {
+  return [
+    { range: { revision: { gte: from } } },
+    ...(org === undefined ? [] : [{ term: { org } }]),
+    ...(plans === undefined ? [] : [{ terms: { plan: [...plans] } }]),
+    ...(changeSets === undefined ? [] : [{ terms: { [changeSetField]: [...changeSets] } }]),
+    ...(operation === undefined ? [] : [{ term: { operation } }]),
+    ...(sinceMs === undefined ? [] : [{ range: { at: { gte: sinceMs } } }]),
+    ...(atMs === undefined ? [] : [{ range: { at: { lte: atMs } } }]),
+  ];
+}
+
+/**
+ * Returns the revisions below `before`, newest first, as of the last refresh. Queries all shards, like `findDocuments`.
+ * Throws `Failure('unavailable')`.
  */
 export async function findRevisions(
   search: Search,
-  {
-    plan,
-    org,
-    from,
-    before,
-    atMs,
-    current,
-  }: {
-    plan: string;
-    org: string | undefined;
-    from: string;
-    before: string | undefined;
-    atMs?: number | undefined;
-    current: boolean;
-  },
+  { before, ...filter }: RevisionFilter & { readonly before: string | undefined },
   bounds: PageBounds,
 ): Promise<Page<HistorySummary>> {
-  const refreshed = refreshHistory(search);
-  await (current ? refreshed : Promise.race([refreshed.catch(() => {}), Bun.sleep(maxRefreshMs)]));
   const { items, more } = await readHits<HistorySummary>(search, bounds, {
     index: search.names.history,
-    query: {
-      bool: {
-        filter: [
-          { term: { plan } },
-          { range: { revision: { gte: from } } },
-          ...(org === undefined ? [] : [{ term: { org } }]),
-          ...(atMs === undefined ? [] : [{ range: { at: { lte: atMs } } }]),
-        ],
-      },
-    },
+    query: { bool: { filter: toClauses(filter) } },
     sort: [{ revision: 'desc' }],
     ...(before !== undefined && { search_after: [before] }),
     _source_excludes: ['body'],

@@ -1,6 +1,6 @@
 import { isObject, type Json as JsonValue, member } from '../json/value.ts';
 import { Failure } from '../lib/failure.ts';
-import { ownerOf } from '../limits/shared-limit.ts';
+import { ownerOf, type Reservation } from '../limits/shared-limit.ts';
 import type { Plan } from '../plan/types.ts';
 import { Json, problem } from '../routes/answer.ts';
 import type { Handlers } from '../routes/generated/handlers.ts';
@@ -59,11 +59,7 @@ export async function changePlan<Name extends Operation>(
     const result = apply(present, preferences.strict);
     const document = 'refused' in result ? undefined : result;
     reservation.release();
-    if (!reservation.grow(heldBytes + (present?.body.length ?? 0) + (document?.body.length ?? 0))) {
-      const detail =
-        'Too many request bodies and patched plans are in memory. Nothing was written; retry later.';
-      throw new Failure('unavailable', detail, { retryAfterS: 1 });
-    }
+    holdPlans(reservation, heldBytes + (present?.body.length ?? 0) + (document?.body.length ?? 0));
     // Commit even what is refused: the change may be meant for an earlier revision, or may have been made already.
     const creates = present === undefined && document !== undefined;
     const outcome = await commit(
@@ -83,11 +79,7 @@ export async function changePlan<Name extends Operation>(
     switch (outcome.outcome) {
       case 'base-changed':
         if (performance.now() < endsMs) continue;
-        throw new Failure(
-          'unavailable',
-          'The plan is being changed by too many requests at once. Retry later.',
-          { retryAfterS: 1 },
-        );
+        throw tooContended();
       case 'committed':
       case 'unchanged': {
         const { revision, replayed } = outcome;
@@ -124,6 +116,18 @@ export async function changePlan<Name extends Operation>(
     }
   }
 }
+
+/** Counts plans that a request has read or made against the budget for bodies. Throws `Failure('unavailable')`. */
+export function holdPlans(reservation: Reservation, bytes: number): void {
+  if (reservation.grow(bytes)) return;
+  const detail = 'Too many request bodies and patched plans are in memory. Nothing was written; retry later.';
+  throw new Failure('unavailable', detail, { retryAfterS: 1 });
+}
+
+export const tooContended = (): Failure =>
+  new Failure('unavailable', 'The plan is being changed by too many requests at once. Retry later.', {
+    retryAfterS: 1,
+  });
 
 /**
  * Prepares a changed plan for the commit, or returns why it is invalid.

@@ -1,3 +1,4 @@
+import type { PlanProgress } from '../store/reads.ts';
 import { type Client, type Context, toCaller } from './context.ts';
 import { chargedTo } from './limits.ts';
 import { encodePosition } from './revision-names.ts';
@@ -57,9 +58,13 @@ function parsePreference(text: string): [name: string, value: string] {
   return [preference.slice(0, equals).trim().toLowerCase(), value.slice(from, to)];
 }
 
-/** A committed write, and the preferences of its caller. */
-interface Write {
+interface PlanRevision {
   readonly plan: string;
+  readonly revision: string;
+}
+
+/** A committed write or transaction, and the preferences of its caller. */
+interface Write {
   readonly revision: string;
   /** Whether it was committed by an earlier request with the same idempotency key. */
   readonly replayed?: boolean | undefined;
@@ -87,11 +92,14 @@ export function willWait(context: Context, { principal }: Client, { waitMs }: Pr
 export async function waitUntilSearchable(
   context: Context,
   client: Client,
-  { plan, revision, replayed, preferences }: Write,
+  write: Write & (PlanRevision | { readonly items: readonly PlanRevision[] }),
 ) {
+  const { revision, replayed, preferences } = write;
   const { waitMs, applied } = preferences;
   const state =
-    waitMs === undefined ? undefined : await waitForState(context, client, plan, revision, waitMs);
+    waitMs === undefined
+      ? undefined
+      : await waitForState(context, client, 'items' in write ? write.items : [write], waitMs);
   return {
     'change-token': encodePosition(revision),
     ...(replayed === true && { 'idempotency-replayed': true as const }),
@@ -103,14 +111,20 @@ export async function waitUntilSearchable(
 async function waitForState(
   context: Context,
   { principal, signal }: Client,
-  plan: string,
-  revision: string,
+  written: readonly PlanRevision[],
   waitMs: number,
-) {
+): Promise<PlanProgress> {
   const { waits, limits, closing } = context;
   const slot = limits.waits.acquire(chargedTo(context, principal));
   if (typeof slot === 'string') return 'pending';
   using _held = slot;
   const caller = toCaller(context, principal);
-  return await waits.untilSearchable(caller, plan, revision, waitMs, [closing, signal]);
+  const endsMs = performance.now() + waitMs;
+  // One at a time, as one slot allows. When the last is searchable, the others usually are, too.
+  for (const { plan, revision } of written.toReversed()) {
+    const leftMs = Math.max(endsMs - performance.now(), 0);
+    const state = await waits.untilSearchable(caller, plan, revision, leftMs, [closing, signal]);
+    if (state !== 'searchable') return state;
+  }
+  return 'searchable';
 }

@@ -29,11 +29,10 @@ export function foreignOrg({ org }: Pick<Principal, 'org'>, planOrg: string) {
   return problem('foreign-org', { detail });
 }
 
-/** For a `test` in a JSON patch, which reveals values of the plan, if the token may not read it. */
-export const scopeMissing = () =>
+/** For a `test` in a JSON patch, or an `undo`, which reveal values of the plan, if the token may not read it. */
+export const scopeMissing = (action: 'test' | 'undo' = 'test') =>
   problem('insufficient-scope', {
-    detail:
-      'A `test` reveals stored values, so it requires the plans:read scope. Remove `test`, or use a token with that scope.',
+    detail: `\`${action}\` reveals stored values, so it requires the plans:read scope. Remove it, or use a token with that scope.`,
     // RFC 6750 §3.1
     headers: {
       'www-authenticate':

@@ -48,7 +48,7 @@ export interface ExportPosition {
   readonly after: string;
 }
 
-const revisionForm = /^[0-9]{1,16}$/;
+export const revisionForm = /^[0-9]{1,16}$/;
 const exportForm = /^([0-9]{1,16})\.([0-9]{1,16})$/;
 
 /** Returns the position after the change with this revision. */

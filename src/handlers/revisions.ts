@@ -1,4 +1,4 @@
-import { findRevisions, getDocument } from '../es/history-index.ts';
+import { findRevisions, getDocument, type HistoryScope, refreshForQueries } from '../es/history-index.ts';
 import type { Caller } from '../store/commit.ts';
 import { readBirth } from '../store/identity.ts';
 import { readRevision } from '../store/indexing/history.ts';
@@ -29,31 +29,50 @@ export async function findRevision(
  * there is none that the caller may see. Throws `Failure('unavailable')`.
  */
 export async function findEarlier(
-  { store, search, waits, searchTimeoutMs }: Context,
+  context: Context,
   caller: Caller,
   plan: string,
-  { before, atMs }: { readonly before: number | undefined; readonly atMs?: number },
+  bounds: Earlier,
   signal: AbortSignal,
 ): Promise<number | undefined> {
-  if (before === undefined) {
-    await waits.untilStored(caller, signal);
-  } else {
-    // Earlier writes may still be on their way to the history. Do not wait for those after `atMs`: a revision's number
-    // is its time in µs, unless Redis' clock was set back.
-    const last = Math.min(before - 1, ((atMs ?? Number.POSITIVE_INFINITY) + 1) * 1_000);
-    await waits.untilVisible('history', caller, String(last), signal);
-  }
-  const { items } = await findRevisions(
-    search,
-    {
-      plan,
-      org: caller.all ? undefined : caller.org,
-      from: await readBirth(store),
-      before: before === undefined ? undefined : String(before),
-      atMs,
-      current: before !== undefined,
-    },
-    { limit: 1, timeoutMs: searchTimeoutMs, signal },
-  );
+  const { before, atMs = Number.POSITIVE_INFINITY } = bounds;
+  // Earlier writes may still be on their way to the history. Do not wait for those after `atMs`: a revision's number
+  // is its time in µs, unless Redis' clock was set back.
+  const last = before === undefined ? undefined : String(Math.min(before - 1, (atMs + 1) * 1_000));
+  const scope = await openHistory(context, caller, last, signal);
+  return findEarlierIn(context, scope, plan, bounds, signal);
+}
+
+interface Earlier {
+  readonly before: number | undefined;
+  readonly atMs?: number;
+}
+
+/** Like `findEarlier`, in a history that is already open. */
+export async function findEarlierIn(
+  { search, searchTimeoutMs }: Context,
+  scope: HistoryScope,
+  plan: string,
+  { before, atMs }: Earlier,
+  signal: AbortSignal,
+): Promise<number | undefined> {
+  const filter = { ...scope, plans: [plan], before: before?.toString(), atMs };
+  const { items } = await findRevisions(search, filter, { limit: 1, timeoutMs: searchTimeoutMs, signal });
   return items[0]?.revision;
+}
+
+/**
+ * Waits until queries of the history see the caller's writes up to `token`; without one, only for a moment. Throws
+ * `Failure`.
+ */
+export async function openHistory(
+  { store, search, waits }: Context,
+  caller: Caller,
+  token: string | undefined,
+  signal: AbortSignal,
+): Promise<HistoryScope> {
+  if (token === undefined) await waits.untilStored(caller, signal);
+  else await waits.untilVisible('history', caller, token, signal);
+  await refreshForQueries(search, token !== undefined);
+  return { org: caller.all ? undefined : caller.org, from: await readBirth(store) };
 }

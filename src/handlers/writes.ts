@@ -8,7 +8,11 @@ import { readTags } from './revision-names.ts';
 /** What all requests that write have. */
 type WriteRequest = Client & {
   readonly trace: string;
-  readonly headers: { readonly 'on-behalf-of'?: string; readonly 'change-reason'?: string };
+  readonly headers: {
+    readonly 'on-behalf-of'?: string;
+    readonly 'change-reason'?: string;
+    readonly 'change-set'?: string;
+  };
 };
 
 /**
@@ -25,11 +29,16 @@ export function toAuthor(context: Context, { principal, trace, headers }: WriteR
   // The contract accepts only valid percent-encoding. An empty header says nothing.
   const onBehalfOf = decodeURIComponent(headers['on-behalf-of'] ?? '');
   const reason = decodeURIComponent(headers['change-reason'] ?? '');
-  const statedByClient = { ...(onBehalfOf && { onBehalfOf }), ...(reason && { reason }) };
+  const changeSet = headers['change-set'];
+  const statedByClient = {
+    ...(onBehalfOf && { onBehalfOf }),
+    ...(reason && { reason }),
+    ...(changeSet && { changeSet }),
+  };
   return {
     caller: toCaller(context, principal),
     actor: principal.subject,
-    statedByClient: onBehalfOf || reason ? statedByClient : undefined,
+    statedByClient: onBehalfOf || reason || changeSet ? statedByClient : undefined,
     trace,
   };
 }

@@ -36,7 +36,7 @@ interface Tenant {
   state: MarketState | undefined;
   checkedMs: number;
   usedMs: number;
-  /** The number of the last declaration that this process has written. */
+  /** The next answer must include the declarations up to this number. */
   declared: number;
 }
 
@@ -107,7 +107,7 @@ export class Markets implements Follower {
     return new MarketReader({ holding: tenant.holding, declarations, asker, acquireSlot });
   }
 
-  /** Makes the next answer include a declaration that this process has written. */
+  /** Makes the next answer include the declarations up to this token. */
   noteDeclaration(org: string, token: string): void {
     const tenant = this.#tenants.get(org);
     if (tenant !== undefined) tenant.declared = Math.max(tenant.declared, Number(token));
@@ -146,6 +146,8 @@ export class Markets implements Follower {
   }
 
   apply(entry: StreamEntry): void {
+    // A transaction may have changed a declaration along with its plans.
+    if (entry.statedByClient?.changeSet !== undefined) this.noteDeclaration(entry.org, `${entry.revision}`);
     const holdings = this.#listHoldings(entry);
     if (holdings.length > 0) {
       try {

@@ -49,7 +49,11 @@ export class StateDeclaration implements Entry {
   }
 
   async load(source: Source): Promise<void> {
-    const declared = await readDeclaration(source.store, this.#name, ['benchmarkPlans', 'sources']);
+    const declared = await readDeclaration(source.store, this.#name, [
+      'benchmarkPlans',
+      'optionalPlans',
+      'sources',
+    ]);
     this.#declared = declared;
     this.#declaredBytes = Object.keys(declared).length === 0 ? 0 : 4 * JSON.stringify(declared).length;
 

@@ -4,6 +4,7 @@ import { createSignIn } from '../auth/sign-in.ts';
 import { readSiteConfig } from '../config/site.ts';
 import { type Config, sharedSettings } from '../config.ts';
 import { openSearch } from '../es/client.ts';
+import { extendHistoryMapping } from '../es/history-index.ts';
 import { watchLiveFields } from '../es/live-fields.ts';
 import type { Limits } from '../handlers/context.ts';
 import { createCounts } from '../handlers/counts.ts';
@@ -76,6 +77,7 @@ export async function runApi(
   const cache = new Cache(config.cacheBytes);
   store.cache = cache;
   store.streamBytes = config.streamBytes;
+  store.maxPlans = config.plansPerOrg;
   store.meter = measureCommits(metrics);
   const feed = new Feed(store, config.feedBytes);
   const blocking = openBlocking(config, logger);
@@ -96,6 +98,7 @@ export async function runApi(
   const following = Promise.all([
     untilUpgraded(store, drained.signal).then(() => tail.follow(drained.signal)),
     gate.run(checkEveryMs(config), drained.signal),
+    extendHistoryMapping(search, logger, drained.signal),
     watchLiveFields(search, () => readGenerations(store), logger, checkEveryMs(config), drained.signal),
   ]);
   const requestLimits = createRequestLimits(config);

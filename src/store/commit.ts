@@ -1,19 +1,7 @@
-import { Failure } from '../lib/failure.ts';
 import { recordSpans } from '../tracing/trace.ts';
-import { measureClock } from './clock.ts';
-import { refreshClock, type Store, untilReady } from './connection.ts';
-import {
-  asFailure,
-  isConnectionFault,
-  outcomeUnknown,
-  replyError,
-  unavailable,
-  wasNeverSent,
-  wasRedirected,
-} from './errors.ts';
+import { sendUntilAnswered } from './commit-attempts.ts';
+import type { Store } from './connection.ts';
 import type { StatedByClient } from './feed/stream.ts';
-import type { Commit } from './group-commit.ts';
-import { isMemoryTight, refreshMemory } from './memory.ts';
 
 /** The plans that a caller may see and change: those of one organisation, or all. */
 export interface Caller {
@@ -22,7 +10,7 @@ export interface Caller {
   readonly isAnonymous?: boolean;
 }
 
-interface Write {
+export interface Write {
   readonly plan: string;
   readonly caller: Caller;
   /** The token's subject, which is stored with the change. */
@@ -36,7 +24,7 @@ interface Write {
 }
 
 /** A complete plan to store. */
-interface Document {
+export interface Document {
   readonly org: string;
   /** The objectIds of the whole tree, including that of the plan. */
   readonly objects: readonly string[];
@@ -126,25 +114,6 @@ export type OutcomeOf<Request extends CommitRequest> = Extract<
   { readonly outcome: Outcomes<Request> }
 >;
 
-/** The answer of the commit function. */
-type Answer =
-  | CommitOutcome
-  | { readonly outcome: 'too-late' }
-  | { readonly outcome: 'full'; readonly bound: keyof typeof boundDetails };
-
-/** For each limit: why a write is rejected, and after how many seconds to retry. */
-const boundDetails = {
-  stream: ['Too many changes are waiting to be processed.', 5],
-  memory: [
-    'The store is almost full: only deletes, and updates that do not make a plan larger, are accepted.',
-    30,
-  ],
-  leaving: ['Too many objects were removed from this plan within 15 minutes.', 60],
-} as const;
-
-/** Time between two attempts of a write. */
-const retryDelayMs = 20;
-
 /** An objectId that belongs to another plan. The owner is named only to callers that may see it. */
 export interface Clash {
   readonly objectId: string;
@@ -160,7 +129,7 @@ export interface Clash {
  * Throws `Failure('unavailable')` if nothing was written: Redis was unreachable for `deadlineMs`, or the limit for the
  * stream, for Redis' memory or for the objects removed from one plan is reached. Throws `Failure('outcome-unknown')` if
  * the write was sent and the connection was lost before the answer. Redis itself rejects the write after `deadlineMs`,
- * so it cannot be committed after the caller was answered.
+ * so it cannot be committed after the caller was answered. Throws `Failure('too-many-plans')` at the store's `maxPlans`.
  */
 export async function commit<Request extends CommitRequest>(
   store: Store,
@@ -183,61 +152,33 @@ export async function commit<Request extends CommitRequest>(
 }
 
 async function attempt(store: Store, request: CommitRequest, deadlineMs: number): Promise<CommitOutcome> {
-  refreshClock(store);
   const endsMs = Date.now() + deadlineMs;
-  const memoryMeasured = refreshMemory(store);
-  // A write must not be rejected because Redis was full when somebody last wrote.
-  if (isMemoryTight(store.memory)) await memoryMeasured;
   const [body, objects] = 'body' in request ? [request.body, request.objects] : ['', []];
   const removesObjects = request.operation !== 'create' && request.operation !== 'check';
   const storedObjects = removesObjects ? await countObjects(store, request.plan) : 0;
-  const id = crypto.randomUUID();
-  const toCommit = (): Commit => ({
-    envelope: JSON.stringify({
-      ...request,
-      // Sent as separate arguments.
-      body: undefined,
-      objects: undefined,
-      count: objects.length,
-      id,
-      deadlineMs: endsMs + store.clockOffsetMs,
-      streamBytes: store.streamBytes,
-      tight: isMemoryTight(store.memory),
-    }),
-    body,
-    objects,
-    storedObjects,
-    frees: request.operation === 'delete',
-    org: request.caller.org ?? '',
-  });
-  let sent = toCommit();
   const clears = store.cache?.clears ?? 0;
-  // Whether an attempt was sent whose outcome is not known.
-  let isUnknown = false;
-  const failure = (cause?: unknown) => (isUnknown ? outcomeUnknown(adviceFor(request), cause) : cause);
-  for (;;) {
-    let answer: Answer | 'unsent' | 'unknown';
-    try {
-      answer = await sendOnce(store, sent, endsMs - Date.now());
-    } catch (error) {
-      throw failure(error);
-    }
-    if (answer === 'unsent' || answer === 'unknown') {
-      isUnknown ||= answer === 'unknown' && request.operation !== 'check';
-      if (Date.now() >= endsMs) throw failure(unavailable('redis: no answer'));
-      await Bun.sleep(retryDelayMs);
-      continue;
-    }
-    // The answer also covers earlier attempts: Redis looks up the commit id first.
-    isUnknown = false;
-    if (answer.outcome === 'committed') store.cache?.committed(clears, request.plan, Number(answer.revision));
-    if (answer.outcome === 'full') throw streamFull(answer.bound);
-    if (answer.outcome !== 'too-late') return answer;
-    // Redis has rejected the write because its deadline had passed. The clocks were measured again: retry.
-    sent = toCommit();
-    if (Date.now() >= endsMs) throw unavailable('redis: too late');
-    await Bun.sleep(retryDelayMs);
-  }
+  const answer = await sendUntilAnswered<CommitOutcome>(store, {
+    endsMs,
+    advice: request.operation === 'check' ? undefined : adviceFor(request),
+    send: (terms) =>
+      store.commits.send({
+        // The body and the objects are separate arguments.
+        envelope: JSON.stringify({
+          ...request,
+          body: undefined,
+          objects: undefined,
+          count: objects.length,
+          ...terms,
+        }),
+        body,
+        objects,
+        storedObjects,
+        frees: request.operation === 'delete',
+        org: request.caller.org ?? '',
+      }),
+  });
+  if (answer.outcome === 'committed') store.cache?.committed(clears, request.plan, Number(answer.revision));
+  return answer;
 }
 
 /** Returns the number of objects of a stored plan; 0 if Redis does not answer, which the commit reports itself. */
@@ -253,31 +194,4 @@ function adviceFor(request: CommitRequest): string {
   const deletesRevision = request.operation === 'delete' && request.ifMatch !== '*';
   if (isOnce || deletesRevision) return 'It is safe to retry; the write will not be applied twice.';
   return 'Read the plan before you retry.';
-}
-
-/**
- * Returns the answer of the commit function; `unsent` if Redis could not be reached, and `unknown` if the connection
- * was lost before the answer, so that it is unknown whether the commit was made.
- */
-async function sendOnce(store: Store, sent: Commit, leftMs: number): Promise<Answer | 'unsent' | 'unknown'> {
-  let isSent = false;
-  try {
-    if (store.redis.status !== 'ready') await untilReady(store.redis, Math.max(leftMs, 1));
-    isSent = true;
-    // The function returns no other shape.
-    const answer = (await store.commits.send(sent)) as Answer | { readonly error: string };
-    if ('error' in answer) throw Object.assign(new Error(answer.error), { name: replyError });
-    // Either the deadline has passed, or the clocks have changed.
-    if (answer.outcome === 'too-late') await measureClock(store);
-    return answer;
-  } catch (error) {
-    if (wasRedirected(error)) return 'unsent';
-    if (isConnectionFault(error)) return isSent && !wasNeverSent(error) ? 'unknown' : 'unsent';
-    throw asFailure(error);
-  }
-}
-
-function streamFull(bound: keyof typeof boundDetails): Failure {
-  const [reason, retryAfterS] = boundDetails[bound];
-  return new Failure('unavailable', `${reason} Nothing was written; retry later.`, { retryAfterS });
 }

@@ -34,6 +34,8 @@ export interface Store extends ClockState {
   durability: Durability | undefined;
   /** Maximum size of the stream of changes, in bytes; commits beyond it are rejected. */
   streamBytes: number;
+  /** Maximum number of an organization's plans; commits that would add more are rejected. Only the API has one. */
+  maxPlans?: number | undefined;
   /** The plan cache; undefined in processes without a tail. */
   cache: Cache | undefined;
   /** Reports entries of the stream that cannot be read. */

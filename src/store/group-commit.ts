@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import { failpoint } from '../lib/failpoint.ts';
 import type { Names } from '../names.ts';
-import { call } from './library.ts';
+import { call, type FunctionName } from './library.ts';
 
 /** The arguments of a commit. */
 export interface Commit {
@@ -18,14 +18,18 @@ export interface Commit {
   readonly org: string;
 }
 
-/** A commit that waits for its group. */
+/** A commit or a transaction that waits for its call. */
 interface Waiting {
-  readonly commit: Commit;
+  readonly name: FunctionName;
+  readonly args: readonly string[];
   /** Its approximate cost in Redis, in bytes. */
   readonly cost: number;
   readonly resolve: (answer: unknown) => void;
   readonly reject: (error: unknown) => void;
 }
+
+/** What one call sends, all for the same function. */
+type Call = [Waiting, ...Waiting[]];
 
 /** Limits of one call, which blocks Redis for some milliseconds. */
 const maxInCall = 16;
@@ -64,12 +68,22 @@ export class GroupCommit {
    */
   send(commit: Commit): Promise<unknown> {
     const { promise, resolve, reject } = Promise.withResolvers<unknown>();
-    const waiting = { commit, cost: estimateCost(commit), resolve, reject };
-    if (waiting.cost > maxSmallCost) this.#addLarge(waiting);
+    const name = commit.frees ? 'commit_freeing' : 'commit';
+    const args = [commit.envelope, commit.body, commit.objects.join('\n')];
+    const waiting: Waiting = { name, args, cost: estimateCost(commit), resolve, reject };
+    if (waiting.cost > maxSmallCost) this.#addLarge(commit.org, waiting);
     else {
       this.#small.push(waiting);
       if (this.#small.length === 1 && this.#inFlight === 0) setImmediate(this.#sendSmall);
     }
+    return promise;
+  }
+
+  /** Sends a transaction like a large commit. Returns and throws like `send`. */
+  sendTransaction(args: readonly string[], { frees, org }: Pick<Commit, 'frees' | 'org'>): Promise<unknown> {
+    const { promise, resolve, reject } = Promise.withResolvers<unknown>();
+    const name = frees ? 'transact_freeing' : 'transact';
+    this.#addLarge(org, { name, args, cost: maxCallCost, resolve, reject });
     return promise;
   }
 
@@ -86,8 +100,7 @@ export class GroupCommit {
     if (this.#inFlight === 0 && this.#small.length > 0) this.#sendSmall();
   }
 
-  #addLarge(waiting: Waiting): void {
-    const { org } = waiting.commit;
+  #addLarge(org: string, waiting: Waiting): void {
     const queue = this.#large.get(org);
     if (queue === undefined) this.#large.set(org, [waiting]);
     else queue.push(waiting);
@@ -106,10 +119,10 @@ export class GroupCommit {
     if (next !== undefined) void this.#execute([next], () => this.#sendLarge());
   }
 
-  async #execute(commits: readonly Waiting[], onAnswer: () => void): Promise<void> {
+  async #execute(commits: Call, onAnswer: () => void): Promise<void> {
     const texts: string[] = [];
-    for (const { commit } of commits) texts.push(commit.envelope, commit.body, commit.objects.join('\n'));
-    const name = commits.every(({ commit }) => commit.frees) ? 'commit_freeing' : 'commit';
+    for (const { args } of commits) texts.push(...args);
+    const [{ name }] = commits;
     try {
       const answer = await failpoint('commit', () => call(this.#store, name, ...texts));
       // The function returns a list with an answer for each commit.
@@ -130,13 +143,13 @@ function estimateCost({ envelope, body, objects, storedObjects }: Commit): numbe
 /**
  * Divides a group into calls of limited cost. Deletes are in separate calls, which Redis runs even without free memory.
  */
-function splitIntoCalls(group: readonly Waiting[]): Waiting[][] {
-  const calls: Waiting[][] = [];
+function splitIntoCalls(group: readonly Waiting[]): Call[] {
+  const calls: Call[] = [];
   let cost = 0;
   for (const waiting of group) {
     const last = calls.at(-1);
     const fits = last !== undefined && last.length < maxInCall && cost + waiting.cost <= maxCallCost;
-    if (last !== undefined && fits && last[0]?.commit.frees === waiting.commit.frees) {
+    if (last !== undefined && fits && last[0].name === waiting.name) {
       last.push(waiting);
       cost += waiting.cost;
     } else {

@@ -15,18 +15,22 @@ export interface MarketName {
 
 const parts = [
   'benchmarkPlans',
+  'optionalPlans',
   'zipCodes',
   'crosswalk',
   'sources',
 ] as const satisfies readonly (keyof Declaration)[];
 
-const toField = ({ state, planYear }: MarketName, part: string): string => `${state}:${planYear}:${part}`;
+export const toField = ({ state, planYear }: MarketName, part: keyof Declaration): string =>
+  `${state}:${planYear}:${part}`;
 
 /** Replaces the given parts, and returns the number of the write. Throws `Failure`. */
 export async function writeDeclaration(store: Store, name: MarketName, given: Declaration): Promise<string> {
-  const args = parts.flatMap((part) =>
+  const required = given.benchmarkPlans?.flatMap(({ objectIds }) => objectIds) ?? [];
+  const fields = parts.flatMap((part) =>
     given[part] === undefined ? [] : [toField(name, part), JSON.stringify(given[part])],
   );
+  const args = [toField(name, 'optionalPlans'), JSON.stringify(required), ...fields];
   return await writeMarketData(store, 'declare_market', name.org, args, {
     what: 'declarations',
     limit:

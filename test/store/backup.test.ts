@@ -31,7 +31,7 @@ import { freePort } from '../support/redis.ts';
 import { markRevisions, readStream } from '../support/store.ts';
 import { everyone, startStore } from './own-store.ts';
 
-const { redis, store, send, replace, remove, relayAll, create } = await startStore();
+const { redis, store, send, replace, remove, relayAll, create, transact } = await startStore();
 
 const text = (plan: Plan) => ({
   body: JSON.stringify(plan),
@@ -236,4 +236,18 @@ test.each(readdirSync(formats))('a backup of format %s can be restored', async (
   const again = { ...text(planNumber('a')), operation: 'create', org: 'example.com', idempotency } as const;
   expect(await send(plan('a'), again)).toMatchObject({ replayed: true, revision: `${created.revision}` });
   expect(await listDeadLetters(store, undefined, '0', 10)).toMatchObject([{ id: 'letter', plan: plan('d') }]);
+});
+
+test('a backup never ends within a transaction', async () => {
+  // A page of changes has fewer than one transaction, and more are written after each.
+  const body = JSON.stringify('x'.repeat(200_000));
+  let rounds = 0;
+  const writeSeven = async () => {
+    rounds += 1;
+    await transact(Array.from({ length: 7 }, (_, at) => [`p${rounds}-${at}`, { body }]));
+  };
+  await writeSeven();
+  const records = await read(writeSeven);
+  expect(records.length).toBeGreaterThan(7);
+  expect(records.length % 7).toBe(0);
 });

@@ -5,6 +5,7 @@ import { readGenerations } from '../../src/store/indexing/generations.ts';
 import { mark, type PlanSnapshot } from '../../src/store/indexing/projection.ts';
 import { adoptGeneration, beginRebuild, requestRebuild } from '../../src/store/indexing/rebuild.ts';
 import { readIndexing } from '../../src/store/reads.ts';
+import { transact } from '../../src/store/transaction.ts';
 import { startRedis } from '../support/redis.ts';
 import { claim as claimPlans, readPlans } from '../support/store.ts';
 
@@ -44,6 +45,20 @@ export async function startStore() {
     redis,
     store,
     send,
+    /** Sends a transaction. Each write is a plan and what matters about it; by default, it is a create. */
+    transact(writes: readonly (readonly [string, Given?])[], more = {}) {
+      const toWrite = ([plan, { operation = 'create', ifMatch = '*', base, ...given } = {}]) => {
+        const document =
+          operation === 'delete' ? undefined : { org: 'o', objects: [plan], body: '{}', ...given };
+        return { operation, plan, ifMatch, base, document };
+      };
+      const author = { caller: everyone, actor: '', trace: '', statedByClient: { changeSet: 'set' } };
+      return transact(
+        store,
+        { ...author, writes: writes.map(toWrite), optionalPlans: [], isDryRun: false, ...more },
+        5_000,
+      );
+    },
     create: writer({ operation: 'create' }),
     replace: writer({ operation: 'replace', upsert: true }),
     remove: writer({ operation: 'delete', ifMatch: '*' }),

@@ -13,7 +13,7 @@ import { appendEntry, brokenFields } from '../support/unreadable.ts';
 import { until } from '../support/until.ts';
 import { everyone, type Given, readRevision, request, startStore } from './own-store.ts';
 
-const { redis, store } = await startStore();
+const { redis, store, transact } = await startStore();
 const { logger } = store;
 
 /** Records everything that a follower receives since the last restart. */
@@ -173,4 +173,32 @@ test('event streams need no Redis while memory lacks a write of the same process
   one.store.redis.disconnect();
   const page = await one.feed.read(everyone, first, { changes: 10, bytes: 1_000 }, true);
   expect(page).toMatchObject({ kind: 'changes', changes: [{ revision: second }] });
+});
+
+test('applies a transaction in one turn, although it spans pages of bodies and reads of the stream', async () => {
+  await using own = await new Process().following();
+  const { recorder } = own;
+  const backlog = Promise.withResolvers<void>();
+  const seen = new Set<number>();
+  // Other requests run wherever the tail waits.
+  recorder.prepare = () => {
+    seen.add(recorder.entries.length % 50);
+    return backlog.promise;
+  };
+  for (let round = 0; round < 12; round++) {
+    const body = JSON.stringify('x'.repeat(round === 1 ? 30_000 : 1));
+    await transact(Array.from({ length: 50 }, (_, at) => [`p${round}-${at}`, { body }]));
+  }
+  backlog.resolve();
+  await until('the tail has everything', 20_000, async () => recorder.entries.length === 600);
+  expect([...seen]).toEqual([0]);
+});
+
+test('a transaction evicts all of its plans from the cache of its process', async () => {
+  const evicted = [];
+  store.cache = { clears: 0, committed: (_, plan) => evicted.push(plan) };
+  await transact([['a'], ['b']]).finally(() => {
+    store.cache = undefined;
+  });
+  expect(evicted).toEqual(['a', 'b']);
 });

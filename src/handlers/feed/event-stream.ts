@@ -15,6 +15,7 @@ interface EventStreamDeps {
   readonly caller: Caller;
   /** The position to continue from. */
   readonly since: number;
+  readonly hasChangeSets: boolean;
   /** Called once with the reason when the stream ends. */
   readonly onEnd: (reason: EndReason) => void;
 }
@@ -111,7 +112,10 @@ export class EventStream {
       if (page !== undefined) {
         this.#position = page.reached;
         this.#hasMore = page.hasMore;
-        if (page.changes.length > 0) return this.#send(page.changes.map(formatEvent).join(''));
+        if (page.changes.length > 0)
+          return this.#send(
+            page.changes.map((change) => formatEvent(change, this.#deps.hasChangeSets)).join(''),
+          );
       }
       const leftMs = endsMs - performance.now();
       if (leftMs <= 0) return this.#send(`: heartbeat\nid: ${encodePosition(this.#position)}\n\n`);
@@ -167,6 +171,6 @@ export class EventStream {
   }
 }
 
-function formatEvent(change: StreamEntry): string {
-  return `id: ${encodePosition(change.revision)}\nevent: change\ndata: ${toItem(change)}\n\n`;
+function formatEvent(change: StreamEntry, hasChangeSets: boolean): string {
+  return `id: ${encodePosition(change.revision)}\nevent: change\ndata: ${toItem(change, hasChangeSets)}\n\n`;
 }

@@ -138,6 +138,8 @@ export class LineWriter {
       const found = isSame ? ({ outcome: 'unchanged', revision: present.revision } as const) : outcome;
       return answerTo(number, document, principal, found);
     } catch (error) {
+      if (error instanceof Failure && error.code === 'too-many-plans')
+        return failed(number, problem(error.code, { detail: error.detail }), plan);
       if (!(error instanceof Failure) || !isStoreFailure(error.code)) throw error;
       // Do not try the following lines.
       this.#refusal = error.code === 'unavailable' ? error.detail : 'The store cannot be reached.';

@@ -5,6 +5,7 @@ import { changes } from './changes.ts';
 import { createGroupQuote } from './create-group-quote.ts';
 import { createPlan } from './create-plan.ts';
 import { createQuote } from './create-quote.ts';
+import { createTransaction } from './create-transaction.ts';
 import {
   dropDeadLetter,
   getDeadLetter,
@@ -19,6 +20,7 @@ import { findPlaces } from './find-places.ts';
 import { getDifference } from './get-difference.ts';
 import { getFindings } from './get-findings.ts';
 import { getIndexing } from './get-indexing.ts';
+import { getManifest } from './get-manifest.ts';
 import { getObject } from './get-object.ts';
 import { getPipeline } from './get-pipeline.ts';
 import { getPlan } from './get-plan.ts';
@@ -30,7 +32,7 @@ import { declareMarket, getMarket } from './markets.ts';
 import { patchPlan } from './patch-plan.ts';
 import { getRebuild, startRebuild } from './rebuilds.ts';
 import { replacePlan } from './replace-plan.ts';
-import { getRevision, listRevisions } from './revisions.ts';
+import { getRevision, listAllRevisions, listChangeSets, listRevisions } from './revisions.ts';
 import { searchPlans } from './search-plans.ts';
 import { suggest } from './suggest.ts';
 import { undoRevision } from './undo-revision.ts';
@@ -69,6 +71,9 @@ export const handlers: Handlers<Context> = {
   getDifference,
   getFindings,
   undoRevision,
+  createTransaction,
+  listChangeSets,
+  listAllRevisions,
   getPipeline,
   listDeadLetters,
   getDeadLetter,
@@ -82,6 +87,7 @@ export const handlers: Handlers<Context> = {
   importPlans,
   exportPlans,
   changes,
+  getManifest,
   getLiveness,
   getReadiness,
   getMetrics,

@@ -26,6 +26,7 @@ export const changes: Handlers<Context>['changes'] = async (request, context) =>
       client: request,
       caller,
       since,
+      hasChangeSets: query.hasChangeSets,
       onEnd: (reason) => {
         slot.dispose();
         context.counts.streamEnded(reason);
@@ -33,14 +34,14 @@ export const changes: Handlers<Context>['changes'] = async (request, context) =>
     });
     return { status: 200, headers: { 'cache-control': 'no-store' }, type: accept, body };
   }
-  const page = await readItems(feed, caller, since, query.limit);
+  const page = await readItems(feed, caller, since, query.limit, query.hasChangeSets);
   if ('kind' in page) return page.kind === 'future' ? future() : problem('too-old');
   const position = encodePosition(page.position);
   return {
     status: 200,
     headers: {
       'cache-control': 'no-store',
-      link: `</v1/changes?since=${position}&limit=${query.limit}>; rel="next"`,
+      link: `</v1/changes?since=${position}&limit=${query.limit}${query.hasChangeSets ? '&hasChangeSets=true' : ''}>; rel="next"`,
       'change-token': position,
     },
     type: 'application/json',

@@ -10,7 +10,9 @@ import { type Context, toCaller } from '../context.ts';
 /** `GET` and `HEAD /v1/markets/{state}/{planYear}` */
 export const getMarket: Handlers<Context>['getMarket'] = async ({ params, query, principal }, context) => {
   const org = chooseOrg(context, principal, query.org);
-  const body = await readDeclaration(context.store, { ...params, org });
+  const { optionalPlans, ...parts } = await readDeclaration(context.store, { ...params, org });
+  // Clients generated from an earlier contract may reject a property that they do not know.
+  const body = { ...parts, ...(query.hasOptionalPlans && optionalPlans && { optionalPlans }) };
   if (Object.keys(body).length > 0) return { status: 200, headers: {}, body };
   return problem('not-found', { detail: 'Nothing is declared for this state and plan year.' });
 };

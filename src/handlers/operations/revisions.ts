@@ -1,47 +1,83 @@
-import { findRevisions } from '../../es/history-index.ts';
+import { findChangeSets } from '../../es/change-sets.ts';
+import { findRevisions, type RevisionFilter } from '../../es/history-index.ts';
+import { Failure } from '../../lib/failure.ts';
 import { Json, problem } from '../../routes/answer.ts';
-import type { Handlers } from '../../routes/generated/handlers.ts';
-import type { components } from '../../routes/generated/types.ts';
-import type { StatedByClient } from '../../store/feed/stream.ts';
-import { readBirth } from '../../store/identity.ts';
+import type { Handlers, Requests } from '../../routes/generated/handlers.ts';
+import { readHead } from '../../store/feed/exports.ts';
 import { readIndexing } from '../../store/reads.ts';
 import { type Context, toCaller } from '../context.ts';
 import { decodeCursor, encodeCursor, toNext } from '../cursor.ts';
 import { acquireSlot } from '../limits.ts';
 import { notFound } from '../problems.ts';
-import { decodeChangeToken } from '../revision-names.ts';
-import { findRevision } from '../revisions.ts';
+import { decodeChangeToken, revisionForm } from '../revision-names.ts';
+import { toSummary } from '../revision-summary.ts';
+import { findRevision, openHistory } from '../revisions.ts';
+import { chooseOrg } from './markets.ts';
 
 /** `GET` and `HEAD /v1/plans/{objectId}/revisions` */
 export const listRevisions: Handlers<Context>['listRevisions'] = async (request, context) => {
-  const {
-    params: { objectId: plan },
-    query,
-    headers,
-    principal,
-    signal,
-  } = request;
-  const list = `revisions of ${plan}`;
-  const before = query.cursor === undefined ? undefined : decodeCursor(list, query.cursor, /^[0-9]{1,16}$/);
+  const { params, query, headers, principal, signal } = request;
+  const plan = params.objectId;
   const caller = toCaller(context, principal);
   using _slot = acquireSlot(context, 'searches', request);
-  const token = decodeChangeToken(headers['change-token']);
-  if (token === undefined) await context.waits.untilStored(caller, signal);
-  else await context.waits.untilVisible('history', caller, token, signal);
-  const org = caller.all ? undefined : caller.org;
-  const from = await readBirth(context.store);
-  const bounds = { limit: query.limit, timeoutMs: context.searchTimeoutMs, signal };
-  const range = { plan, org, from, before, current: token !== undefined };
-  const { items, more } = await findRevisions(context.search, range, bounds);
+  const scope = await openHistory(context, caller, decodeChangeToken(headers['change-token']), signal);
+  const { items, cursor } = await findPage(context, request, `revisions of ${plan}`, {
+    ...scope,
+    plans: [plan],
+  });
   // A new plan exists in the store before history has its first revision.
-  if (items.length === 0 && before === undefined) {
+  if (items.length === 0 && query.cursor === undefined) {
     if ((await readIndexing(context.store, caller, plan)) === undefined) return notFound();
   }
-  const last = items.at(-1);
   const path = `/v1/plans/${encodeURIComponent(plan)}/revisions`;
-  const end = more && last ? encodeCursor(list, String(last.revision)) : undefined;
-  const next = toNext(path, query, end);
-  return { status: 200, headers: next.headers, body: { items: items.map(toSummary), ...next.members } };
+  // During an upgrade, the next request may reach a process that does not know the parameter.
+  const next = toNext(path, { ...query, hasChangeSets: query.hasChangeSets || undefined }, cursor);
+  const summaries = items.map((item) => toSummary(item, query.hasChangeSets));
+  return { status: 200, headers: next.headers, body: { items: summaries, ...next.members } };
+};
+
+/** `GET` and `HEAD /v1/revisions` */
+export const listAllRevisions: Handlers<Context>['listAllRevisions'] = async (request, context) => {
+  const { query, headers } = request;
+  const { objectId, changeSet, operation } = query;
+  using _slot = acquireSlot(context, 'searches', request);
+  // Whoever undoes a change set must not get only a part of it.
+  const token =
+    changeSet === undefined ? decodeChangeToken(headers['change-token']) : await readHead(context.store);
+  const { items, cursor } = await findPage(context, request, 'revisions', {
+    ...(await openPeriod(context, request, token)),
+    plans: objectId,
+    changeSets: changeSet === undefined ? undefined : [changeSet],
+    operation: operation === 'repair' ? 'touch' : operation,
+  });
+  const next = toNext('/v1/revisions', query, cursor);
+  const summaries = items.map((item) => ({ objectId: item.plan, ...toSummary(item, true) }));
+  return { status: 200, headers: next.headers, body: { items: summaries, ...next.members } };
+};
+
+const maxChangeSets = 200;
+
+/** `GET` and `HEAD /v1/change-sets` */
+export const listChangeSets: Handlers<Context>['listChangeSets'] = async (request, context) => {
+  using _slot = acquireSlot(context, 'searches', request);
+  const filter = await openPeriod(context, request, decodeChangeToken(request.headers['change-token']));
+  const bounds = { limit: maxChangeSets, timeoutMs: context.searchTimeoutMs, signal: request.signal };
+  const found = await findChangeSets(context.search, filter, bounds);
+  const items = found.items.map(({ id, org, reason, actors, firstMs, lastMs, operations }) => {
+    const { create = 0, replace = 0, patch = 0, delete: deleted = 0 } = operations;
+    return {
+      changeSet: id,
+      _org: org,
+      ...(reason !== undefined && { reason }),
+      actors: [...actors],
+      firstAt: new Date(firstMs).toISOString(),
+      lastAt: new Date(lastMs).toISOString(),
+      created: create,
+      changed: replace + patch,
+      deleted,
+    };
+  });
+  return { status: 200, headers: {}, body: { items, isComplete: !found.more } };
 };
 
 /** `GET` and `HEAD /v1/plans/{objectId}/revisions/{revision}` */
@@ -56,25 +92,42 @@ export const getRevision: Handlers<Context>['getRevision'] = async ({ params, pr
   return { status: 200, headers: {}, body: new Json(`${summary},"plan":${body === '' ? 'null' : body}}`) };
 };
 
-type RevisionSummary = components['schemas']['RevisionSummary'];
+/** @param list what its cursors are valid for */
+async function findPage(
+  { search, searchTimeoutMs }: Context,
+  { query, signal }: Requests['listRevisions' | 'listAllRevisions'],
+  list: string,
+  filter: RevisionFilter,
+) {
+  const before = query.cursor === undefined ? undefined : decodeCursor(list, query.cursor, revisionForm);
+  const bounds = { limit: query.limit, timeoutMs: searchTimeoutMs, signal };
+  const { items, more } = await findRevisions(search, { ...filter, before }, bounds);
+  const last = items.at(-1);
+  return { items, cursor: more && last ? encodeCursor(list, String(last.revision)) : undefined };
+}
 
-/** Returns the summary of a stored revision; `at` in milliseconds. */
-function toSummary(stored: {
-  readonly revision: number;
-  readonly operation: string;
-  readonly at: number;
-  readonly actor: string;
-  readonly statedByClient?: StatedByClient | undefined;
-  readonly org: string;
-}): RevisionSummary {
-  const { revision, operation, at, actor, statedByClient, org } = stored;
+/** Like `openHistory`, for the organization and the period that a request names. */
+async function openPeriod(
+  context: Context,
+  { query, principal, signal }: Requests['listAllRevisions' | 'listChangeSets'],
+  token: string | undefined,
+): Promise<RevisionFilter> {
+  const { org, from, to } = query;
+  const caller =
+    org === undefined
+      ? toCaller(context, principal)
+      : { org: chooseOrg(context, principal, org), all: false };
   return {
-    revision,
-    // The commit function stores only this and the operations of the contract.
-    operation: operation === 'touch' ? 'repair' : (operation as RevisionSummary['operation']),
-    at: new Date(at).toISOString(),
-    actor,
-    ...(statedByClient && { statedByClient }),
-    _org: org,
+    sinceMs: from === undefined ? undefined : toMs('from', from),
+    atMs: to === undefined ? undefined : toMs('to', to) - 1,
+    ...(await openHistory(context, caller, token, signal)),
   };
+}
+
+function toMs(name: string, time: string): number {
+  const ms = Date.parse(time);
+  if (Number.isNaN(ms))
+    throw new Failure('malformed-parameter', `Write \`${name}\` like 2026-03-01T00:00:00Z.`);
+  // Elasticsearch reads no fractions of seconds before 1970.
+  return Math.max(ms, 1);
 }

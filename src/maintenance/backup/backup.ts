@@ -145,18 +145,19 @@ export async function readFirstChanges(store: Store): Promise<First> {
 export async function* readStore(store: Store, first: First): AsyncGenerator<readonly BackupRecord[]> {
   yield first.records;
   let { reached } = first;
-  const readNext = async () => {
+  const readNext = async (upTo = Number.POSITIVE_INFINITY) => {
     const page = await readChanges(store, reached);
     if ('oldest' in page) {
       throw new BackupError(
         'Changes were trimmed from the stream before they were read. Try again when there are fewer writes.',
       );
     }
-    ({ reached } = page);
-    return page.records;
+    reached = Math.min(page.reached, upTo);
+    return page.records.filter(({ revision }) => revision <= upTo);
   };
+  // A page can end within a transaction, but the head never is.
   const readAll = async function* () {
-    for (const head = Number(await readHead(store)); reached < head; ) yield await readNext();
+    for (const head = Number(await readHead(store)); reached < head; ) yield await readNext(head);
   };
   yield* readAll();
   for (let after = '0'; ; ) {

@@ -47,7 +47,7 @@ const ofRecords: { readonly [Each in BackupRecord as Each['kind']]: Names<Each> 
   market: { kind: true, org: true, field: true, value: true },
   drugs: { kind: true, org: true, field: true, value: true },
 };
-const ofStated: Names<StatedByClient> = { onBehalfOf: true, reason: true };
+const ofStated: Names<StatedByClient> = { onBehalfOf: true, reason: true, changeSet: true };
 const letterFields = 6;
 
 /** Reads the files of a backup, which must be undamaged. Describes the first unknown thing, if there is one. */

@@ -7,7 +7,7 @@ import type { RateCard } from './rate-card.ts';
 export type BenchmarkPlans = NonNullable<MarketDeclaration['benchmarkPlans']>;
 
 /** The parts of a declaration that every quote reads. */
-export type DeclaredPlans = Pick<MarketDeclaration, 'benchmarkPlans' | 'sources'>;
+export type DeclaredPlans = Pick<MarketDeclaration, 'benchmarkPlans' | 'optionalPlans' | 'sources'>;
 
 /** Returns the same market for the same list of cards. */
 export type ToMarket = (county: string, cards: readonly RateCard[]) => Market;
@@ -15,6 +15,26 @@ export type ToMarket = (county: string, cards: readonly RateCard[]) => Market;
 /** A plan that is declared without counties may be sold in only a part of the state. */
 export const listStatewidePlans = (groups: BenchmarkPlans): Set<string> =>
   new Set(groups.flatMap(({ counties, objectIds }) => (counties ? [] : objectIds)));
+
+/**
+ * Returns the groups with the optional plans in one of their own, which no county requires. Published folders store this
+ * form, because readers of every version understand it.
+ */
+export function listBenchmarkGroups({
+  benchmarkPlans = [],
+  optionalPlans = [],
+}: DeclaredPlans): BenchmarkPlans {
+  if (benchmarkPlans.length === 0 || optionalPlans.length === 0) return benchmarkPlans;
+  const optional = new Set(optionalPlans);
+  return [
+    ...benchmarkPlans.map((group) => ({
+      ...group,
+      objectIds: group.objectIds.filter((id) => !optional.has(id)),
+    })),
+    // A group's kind only matters for its missing plans.
+    { kind: 'silver', counties: [], objectIds: optionalPlans },
+  ];
+}
 
 const appliesTo = ({ counties }: { readonly counties?: readonly string[] }, county: string): boolean =>
   counties?.includes(county) ?? true;
@@ -26,13 +46,14 @@ type DeclaredSource = NonNullable<DeclaredPlans['sources']>[number];
  * @param toSource for plans that may have changed since the declaration
  */
 export function checkAgainst(
-  { benchmarkPlans: groups = [], sources = [] }: DeclaredPlans,
+  { sources = [], ...plans }: DeclaredPlans,
   planYear: number,
   isSoldElsewhere: (objectId: string, county: string) => boolean,
   toSource: (declared: DeclaredSource, county: string, cards: readonly RateCard[]) => PlanSource = ({
     source,
   }) => source,
 ): ToMarket {
+  const groups = listBenchmarkGroups(plans);
   const objectIds = new Set(groups.flatMap((group) => group.objectIds));
   const markets = new WeakMap<readonly RateCard[], Market>();
 

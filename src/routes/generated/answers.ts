@@ -1144,6 +1144,11 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       ],
       content: { 'application/problem+json': checks.checkProblem },
     },
+    413: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
     422: {
       mediaType: 'application/problem+json',
       headers: [],
@@ -1261,6 +1266,209 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
     404: {
       mediaType: 'application/problem+json',
       headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    406: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    429: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+        { name: 'ratelimit', required: false, check: checks.checkNextLink },
+        { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    503: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+  },
+  createTransaction: {
+    200: {
+      mediaType: 'application/json',
+      headers: [
+        { name: 'change-token', required: true, check: checks.checkPosition },
+        { name: 'idempotency-replayed', required: false, check: checks.checkIdempotencyReplayed },
+        { name: 'indexing-state', required: false, check: checks.checkIndexingState },
+        { name: 'preference-applied', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/json': checks.checkTransactionResult },
+    },
+    400: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    401: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: true, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    403: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    404: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    406: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    408: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    409: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    412: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    413: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    415: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'accept-encoding', required: false, check: checks.checkNextLink },
+        { name: 'accept', required: false, check: checks.checkNextLink },
+        { name: 'accept-post', required: false, check: checks.checkNextLink },
+        { name: 'accept-patch', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    422: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    429: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+        { name: 'ratelimit', required: false, check: checks.checkNextLink },
+        { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    503: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+  },
+  listChangeSets: {
+    200: {
+      mediaType: 'application/json',
+      headers: [],
+      content: { 'application/json': checks.checkChangeSets },
+    },
+    400: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    401: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: true, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    403: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    406: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    429: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+        { name: 'ratelimit', required: false, check: checks.checkNextLink },
+        { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    503: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+  },
+  listAllRevisions: {
+    200: {
+      mediaType: 'application/json',
+      headers: [
+        { name: 'link', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/json': checks.checkPlanRevisionPage },
+    },
+    400: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    401: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: true, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    403: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: false, check: checks.checkNextLink },
+      ],
       content: { 'application/problem+json': checks.checkProblem },
     },
     406: {
@@ -1875,6 +2083,61 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     410: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    429: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+        { name: 'ratelimit', required: false, check: checks.checkNextLink },
+        { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    503: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+  },
+  getManifest: {
+    200: {
+      mediaType: 'application/json',
+      headers: [
+        { name: 'link', required: false, check: checks.checkNextLink },
+        { name: 'change-token', required: true, check: checks.checkPosition },
+      ],
+      content: { 'application/json': checks.checkManifest },
+    },
+    400: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    401: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: true, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    403: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    406: {
       mediaType: 'application/problem+json',
       headers: [],
       content: { 'application/problem+json': checks.checkProblem },

@@ -50,6 +50,15 @@ interface Routes {
     readonly search: {
       readonly post: Route<'searchPlans'>;
     };
+    readonly transactions: {
+      readonly post: Route<'createTransaction'>;
+    };
+    readonly 'change-sets': {
+      readonly get: Route<'listChangeSets'>;
+    };
+    readonly revisions: {
+      readonly get: Route<'listAllRevisions'>;
+    };
     readonly objects: {
       readonly ':objectId': {
         readonly get: Route<'getObject'>;
@@ -78,6 +87,9 @@ interface Routes {
     };
     readonly changes: {
       readonly get: Route<'changes'>;
+    };
+    readonly manifest: {
+      readonly get: Route<'getManifest'>;
     };
     readonly pipeline: {
       readonly get: Route<'getPipeline'>;

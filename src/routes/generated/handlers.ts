@@ -28,7 +28,7 @@ export interface Requests {
   createPlan: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly isDryRun: NonNullable<NonNullable<operations['createPlan']['parameters']['query']>['isDryRun']>; };
-    readonly headers: { readonly 'idempotency-key'?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Prefer']>; };
+    readonly headers: { readonly 'idempotency-key'?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['createPlan']['parameters']['header']>['Change-Set']>; };
     readonly body: operations['createPlan']['requestBody']['content']['application/json'];
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -105,7 +105,7 @@ export interface Requests {
   replacePlan: {
     readonly params: { readonly objectId: operations['replacePlan']['parameters']['path']['objectId']; };
     readonly query: Readonly<Record<never, never>>;
-    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['If-None-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Prefer']>; };
+    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['If-None-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['replacePlan']['parameters']['header']>['Change-Set']>; };
     readonly body: operations['replacePlan']['requestBody']['content']['application/json'];
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -116,7 +116,7 @@ export interface Requests {
   patchPlan: {
     readonly params: { readonly objectId: operations['patchPlan']['parameters']['path']['objectId']; };
     readonly query: Readonly<Record<never, never>>;
-    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['If-None-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Prefer']>; };
+    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['If-None-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['patchPlan']['parameters']['header']>['Change-Set']>; };
     readonly body: { readonly type: 'application/json'; readonly value: operations['patchPlan']['requestBody']['content']['application/json'] } | { readonly type: 'application/merge-patch+json'; readonly value: operations['patchPlan']['requestBody']['content']['application/merge-patch+json'] } | { readonly type: 'application/json-patch+json'; readonly value: operations['patchPlan']['requestBody']['content']['application/json-patch+json'] };
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -127,7 +127,7 @@ export interface Requests {
   deletePlan: {
     readonly params: { readonly objectId: operations['deletePlan']['parameters']['path']['objectId']; };
     readonly query: Readonly<Record<never, never>>;
-    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['If-None-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Prefer']>; };
+    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['If-Match']>; readonly 'if-none-match'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['If-None-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['deletePlan']['parameters']['header']>['Change-Set']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -148,7 +148,7 @@ export interface Requests {
   };
   listRevisions: {
     readonly params: { readonly objectId: operations['listRevisions']['parameters']['path']['objectId']; };
-    readonly query: { readonly limit: NonNullable<NonNullable<operations['listRevisions']['parameters']['query']>['limit']>; readonly cursor?: NonNullable<NonNullable<operations['listRevisions']['parameters']['query']>['cursor']>; };
+    readonly query: { readonly limit: NonNullable<NonNullable<operations['listRevisions']['parameters']['query']>['limit']>; readonly cursor?: NonNullable<NonNullable<operations['listRevisions']['parameters']['query']>['cursor']>; readonly hasChangeSets: NonNullable<NonNullable<operations['listRevisions']['parameters']['query']>['hasChangeSets']>; };
     readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listRevisions']['parameters']['header']>['Change-Token']>; };
     readonly body: undefined;
     readonly principal: Principal;
@@ -171,7 +171,7 @@ export interface Requests {
   undoRevision: {
     readonly params: { readonly objectId: operations['undoRevision']['parameters']['path']['objectId']; readonly revision: operations['undoRevision']['parameters']['path']['revision']; };
     readonly query: Readonly<Record<never, never>>;
-    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['If-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Prefer']>; };
+    readonly headers: { readonly 'if-match'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['If-Match']>; readonly 'idempotency-key'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['undoRevision']['parameters']['header']>['Change-Set']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -201,6 +201,39 @@ export interface Requests {
     /** Aborted when the client disconnects before the response is complete. */
     readonly signal: ClientSignal;
   };
+  createTransaction: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: { readonly isDryRun: NonNullable<NonNullable<operations['createTransaction']['parameters']['query']>['isDryRun']>; };
+    readonly headers: { readonly 'idempotency-key'?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['Idempotency-Key']>; readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['Change-Reason']>; readonly 'change-set'?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['Change-Set']>; readonly prefer?: NonNullable<NonNullable<operations['createTransaction']['parameters']['header']>['Prefer']>; };
+    readonly body: operations['createTransaction']['requestBody']['content']['application/json'];
+    readonly principal: Principal;
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
+  listChangeSets: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: { readonly org?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['query']>['org']>; readonly from?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['query']>['from']>; readonly to?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['query']>['to']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listChangeSets']['parameters']['header']>['Change-Token']>; };
+    readonly body: undefined;
+    readonly principal: Principal;
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
+  listAllRevisions: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: { readonly org?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['org']>; readonly from?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['from']>; readonly to?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['to']>; readonly changeSet?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['changeSet']>; readonly operation?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['operation']>; readonly objectId?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['objectId']>; readonly limit: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['limit']>; readonly cursor?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['query']>['cursor']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listAllRevisions']['parameters']['header']>['Change-Token']>; };
+    readonly body: undefined;
+    readonly principal: Principal;
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
   getObject: {
     readonly params: { readonly objectId: operations['getObject']['parameters']['path']['objectId']; };
     readonly query: Readonly<Record<never, never>>;
@@ -214,7 +247,7 @@ export interface Requests {
   };
   getMarket: {
     readonly params: { readonly state: operations['getMarket']['parameters']['path']['state']; readonly planYear: operations['getMarket']['parameters']['path']['planYear']; };
-    readonly query: { readonly org?: NonNullable<NonNullable<operations['getMarket']['parameters']['query']>['org']>; };
+    readonly query: { readonly org?: NonNullable<NonNullable<operations['getMarket']['parameters']['query']>['org']>; readonly hasOptionalPlans: NonNullable<NonNullable<operations['getMarket']['parameters']['query']>['hasOptionalPlans']>; };
     readonly headers: Readonly<Record<never, never>>;
     readonly body: undefined;
     readonly principal: Principal;
@@ -291,12 +324,23 @@ export interface Requests {
   };
   changes: {
     readonly params: Readonly<Record<never, never>>;
-    readonly query: { readonly since?: NonNullable<NonNullable<operations['changes']['parameters']['query']>['since']>; readonly limit: NonNullable<NonNullable<operations['changes']['parameters']['query']>['limit']>; };
+    readonly query: { readonly since?: NonNullable<NonNullable<operations['changes']['parameters']['query']>['since']>; readonly limit: NonNullable<NonNullable<operations['changes']['parameters']['query']>['limit']>; readonly hasChangeSets: NonNullable<NonNullable<operations['changes']['parameters']['query']>['hasChangeSets']>; };
     readonly headers: { readonly 'last-event-id'?: NonNullable<NonNullable<operations['changes']['parameters']['header']>['Last-Event-ID']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** The media type that the client prefers (RFC 9110 §12.5.1). */
     readonly accept: 'application/json' | 'text/event-stream';
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
+  getManifest: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: { readonly limit: NonNullable<NonNullable<operations['getManifest']['parameters']['query']>['limit']>; readonly cursor?: NonNullable<NonNullable<operations['getManifest']['parameters']['query']>['cursor']>; };
+    readonly headers: Readonly<Record<never, never>>;
+    readonly body: undefined;
+    readonly principal: Principal;
     /** A W3C traceparent. */
     readonly trace: string;
     /** Aborted when the client disconnects before the response is complete. */
@@ -393,7 +437,7 @@ export interface Requests {
   importPlans: {
     readonly params: Readonly<Record<never, never>>;
     readonly query: { readonly existing: NonNullable<NonNullable<operations['importPlans']['parameters']['query']>['existing']>; readonly hasToken: NonNullable<NonNullable<operations['importPlans']['parameters']['query']>['hasToken']>; };
-    readonly headers: { readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['Prefer']>; };
+    readonly headers: { readonly 'on-behalf-of'?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['On-Behalf-Of']>; readonly 'change-reason'?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['Change-Reason']>; readonly prefer?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['Prefer']>; readonly 'change-set'?: NonNullable<NonNullable<operations['importPlans']['parameters']['header']>['Change-Set']>; };
     readonly body: Incoming;
     readonly principal: Principal;
     /** A W3C traceparent. */
@@ -468,7 +512,7 @@ export interface Answers {
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'body-timeout', Only<NoHeaders>>
     | ProblemAnswer<'already-exists' | 'object-owned', Only<{ readonly etag?: NonNullable<operations['createPlan']['responses'][409]['headers']['ETag']> }>>
-    | ProblemAnswer<'body-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'body-too-large' | 'too-many-plans', Only<NoHeaders>>
     | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['createPlan']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['createPlan']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['createPlan']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['createPlan']['responses'][415]['headers']['Accept-Patch']> }>>
     | ProblemAnswer<'invalid-body' | 'idempotency-key-reused', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['createPlan']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['createPlan']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['createPlan']['responses'][429]['headers']['RateLimit-Policy']> }>>
@@ -556,7 +600,7 @@ export interface Answers {
     | ProblemAnswer<'body-timeout', Only<NoHeaders>>
     | ProblemAnswer<'object-owned', Only<NoHeaders>>
     | ProblemAnswer<'precondition-failed', Only<{ readonly etag?: NonNullable<operations['replacePlan']['responses'][412]['headers']['ETag']> }>>
-    | ProblemAnswer<'body-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'body-too-large' | 'too-many-plans', Only<NoHeaders>>
     | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['replacePlan']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['replacePlan']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['replacePlan']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['replacePlan']['responses'][415]['headers']['Accept-Patch']> }>>
     | ProblemAnswer<'invalid-body', Only<NoHeaders>>
     | ProblemAnswer<'precondition-required', Only<NoHeaders>>
@@ -633,6 +677,7 @@ export interface Answers {
     | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
     | ProblemAnswer<'undo-conflict' | 'object-owned', Only<NoHeaders>>
     | ProblemAnswer<'precondition-failed', Only<{ readonly etag?: NonNullable<operations['undoRevision']['responses'][412]['headers']['ETag']> }>>
+    | ProblemAnswer<'too-many-plans', Only<NoHeaders>>
     | ProblemAnswer<'invalid-result', Only<NoHeaders>>
     | ProblemAnswer<'precondition-required', Only<NoHeaders>>
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['undoRevision']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['undoRevision']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['undoRevision']['responses'][429]['headers']['RateLimit-Policy']> }>>
@@ -658,6 +703,40 @@ export interface Answers {
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getFindings']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getFindings']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getFindings']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getFindings']['responses'][503]['headers']['Retry-After'] }>>;
+  createTransaction: 
+    | { readonly status: 200; readonly headers: Only<{ readonly 'change-token': operations['createTransaction']['responses'][200]['headers']['Change-Token']; readonly 'idempotency-replayed'?: NonNullable<operations['createTransaction']['responses'][200]['headers']['Idempotency-Replayed']>; readonly 'indexing-state'?: NonNullable<operations['createTransaction']['responses'][200]['headers']['Indexing-State']>; readonly 'preference-applied'?: NonNullable<operations['createTransaction']['responses'][200]['headers']['Preference-Applied']> }>; readonly body: Body<operations['createTransaction']['responses'][200]['content']['application/json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['createTransaction']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['createTransaction']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-found', Only<NoHeaders>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'body-timeout', Only<NoHeaders>>
+    | ProblemAnswer<'already-exists' | 'object-owned' | 'undo-conflict', Only<NoHeaders>>
+    | ProblemAnswer<'precondition-failed', Only<NoHeaders>>
+    | ProblemAnswer<'body-too-large' | 'too-many-plans', Only<NoHeaders>>
+    | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['createTransaction']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['createTransaction']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['createTransaction']['responses'][415]['headers']['Accept-Post']>; readonly 'accept-patch'?: NonNullable<operations['createTransaction']['responses'][415]['headers']['Accept-Patch']> }>>
+    | ProblemAnswer<'invalid-body' | 'invalid-result' | 'idempotency-key-reused', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['createTransaction']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['createTransaction']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['createTransaction']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable' | 'outcome-unknown', Only<{ readonly 'retry-after': operations['createTransaction']['responses'][503]['headers']['Retry-After'] }>>;
+  listChangeSets: 
+    | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['listChangeSets']['responses'][200]['content']['application/json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['listChangeSets']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['listChangeSets']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['listChangeSets']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['listChangeSets']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['listChangeSets']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['listChangeSets']['responses'][503]['headers']['Retry-After'] }>>;
+  listAllRevisions: 
+    | { readonly status: 200; readonly headers?: Only<{ readonly link?: NonNullable<operations['listAllRevisions']['responses'][200]['headers']['Link']> }>; readonly body: Body<operations['listAllRevisions']['responses'][200]['content']['application/json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['listAllRevisions']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['listAllRevisions']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['listAllRevisions']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['listAllRevisions']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['listAllRevisions']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['listAllRevisions']['responses'][503]['headers']['Retry-After'] }>>;
   getObject: 
     | { readonly status: 200; readonly headers: Only<{ readonly etag: operations['getObject']['responses'][200]['headers']['ETag']; readonly 'cache-control': operations['getObject']['responses'][200]['headers']['Cache-Control']; readonly link: operations['getObject']['responses'][200]['headers']['Link'] }>; readonly body: Body<operations['getObject']['responses'][200]['content']['application/json']> }
     | { readonly status: 304; readonly headers: Only<{ readonly etag: operations['getObject']['responses'][304]['headers']['ETag']; readonly 'cache-control': operations['getObject']['responses'][304]['headers']['Cache-Control'] }>; readonly body?: undefined }
@@ -760,6 +839,15 @@ export interface Answers {
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['changes']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['changes']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['changes']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['changes']['responses'][503]['headers']['Retry-After'] }>>;
+  getManifest: 
+    | { readonly status: 200; readonly headers: Only<{ readonly link?: NonNullable<operations['getManifest']['responses'][200]['headers']['Link']>; readonly 'change-token': operations['getManifest']['responses'][200]['headers']['Change-Token'] }>; readonly body: Body<operations['getManifest']['responses'][200]['content']['application/json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['getManifest']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getManifest']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getManifest']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getManifest']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getManifest']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getManifest']['responses'][503]['headers']['Retry-After'] }>>;
   getPipeline: 
     | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getPipeline']['responses'][200]['content']['application/json']> }
     | ProblemAnswer<'malformed-parameter', Only<NoHeaders>>

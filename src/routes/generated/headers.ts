@@ -8,6 +8,7 @@ export const requestHeaders: readonly string[] = [
   'accept-encoding',
   'cache-control',
   'change-reason',
+  'change-set',
   'change-token',
   'idempotency-key',
   'if-match',

@@ -50,6 +50,7 @@ export const createPlanInput = {
     { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
     { in: 'query', name: 'isDryRun', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
+    { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
   ],
   requestBody: { content: { 'application/json': checks.checkPlan }, bulk: 'POST /v1/imports' },
 } as const;
@@ -111,6 +112,7 @@ export const replacePlanInput = {
     { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
+    { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
   ],
   requestBody: { content: { 'application/json': checks.checkPlan } },
 } as const;
@@ -124,6 +126,7 @@ export const patchPlanInput = {
     { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
+    { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
   ],
   requestBody: { content: { 'application/json': checks.checkPlanMerge, 'application/merge-patch+json': checks.checkMergePatch, 'application/json-patch+json': checks.checkJsonPatch } },
 } as const;
@@ -137,6 +140,7 @@ export const deletePlanInput = {
     { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
+    { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
   ],
 } as const;
 
@@ -152,6 +156,7 @@ export const listRevisionsInput = {
     { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 20, check: checks.checkLimit },
     { in: 'query', name: 'cursor', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'query', name: 'hasChangeSets', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
   ],
 } as const;
 
@@ -171,6 +176,7 @@ export const undoRevisionInput = {
     { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
+    { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
   ],
 } as const;
 
@@ -189,6 +195,41 @@ export const getFindingsInput = {
   ],
 } as const;
 
+export const createTransactionInput = {
+  parameters: [
+    { in: 'header', name: 'idempotency-key', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkIdempotencyKey },
+    { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
+    { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
+    { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
+    { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
+    { in: 'query', name: 'isDryRun', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
+  ],
+  requestBody: { content: { 'application/json': checks.checkTransaction }, maxBytes: 2097152, bulk: 'POST /v1/imports' },
+} as const;
+
+export const listChangeSetsInput = {
+  parameters: [
+    { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+    { in: 'query', name: 'from', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkGetPlanQueryAsOf },
+    { in: 'query', name: 'to', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkGetPlanQueryAsOf },
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+  ],
+} as const;
+
+export const listAllRevisionsInput = {
+  parameters: [
+    { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+    { in: 'query', name: 'from', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkGetPlanQueryAsOf },
+    { in: 'query', name: 'to', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkGetPlanQueryAsOf },
+    { in: 'query', name: 'changeSet', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
+    { in: 'query', name: 'operation', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkRevisionOperation },
+    { in: 'query', name: 'objectId', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryObjectId },
+    { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 20, check: checks.checkLimit },
+    { in: 'query', name: 'cursor', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+  ],
+} as const;
+
 export const getObjectInput = {
   parameters: [
     { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
@@ -203,6 +244,7 @@ export const getMarketInput = {
     { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
     { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
     { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+    { in: 'query', name: 'hasOptionalPlans', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
   ],
 } as const;
 
@@ -271,6 +313,14 @@ export const changesInput = {
     { in: 'query', name: 'since', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
     { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 100, check: checks.checkChangesLimit },
     { in: 'header', name: 'last-event-id', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'query', name: 'hasChangeSets', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
+  ],
+} as const;
+
+export const getManifestInput = {
+  parameters: [
+    { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 1000, check: checks.checkGetManifestQueryLimit },
+    { in: 'query', name: 'cursor', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
   ],
 } as const;
 
@@ -327,6 +377,7 @@ export const importPlansInput = {
     { in: 'header', name: 'on-behalf-of', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'change-reason', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkHeaderText },
     { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
+    { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
   ],
   requestBody: { content: { 'application/x-ndjson': undefined }, bulk: 'POST /v1/imports' },
 } as const;

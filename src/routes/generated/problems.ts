@@ -129,6 +129,12 @@ export const problems = {
     title: 'Request body too large',
     detail: 'Send a smaller body.',
   },
+  'too-many-plans': {
+    type: 'urn:planbase:problem:too-many-plans',
+    status: 413,
+    title: 'Organization has too many plans',
+    detail: 'Delete plans that you no longer need, or ask the operator to raise `PLANS_PER_ORG`.',
+  },
   'unsupported-media-type': {
     type: 'urn:planbase:problem:unsupported-media-type',
     status: 415,

@@ -210,6 +210,43 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: { path: '/v1/plans/{objectId}/findings', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     })
+    .post('/v1/transactions', answer('createTransaction'), {
+      operation: { id: 'createTransaction', path: '/v1/transactions', answers: answers.createTransaction },
+      scopes: ['plans:write'],
+      consumes: { required: true, mediaTypes: ['application/json'] },
+      produces: ['application/json'],
+      parameters: inputs.createTransactionInput.parameters,
+      requestBody: inputs.createTransactionInput.requestBody,
+      parse: 'none',
+    })
+    .all('/v1/transactions', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/transactions',
+        allow: 'OPTIONS, POST',
+        accepts: { 'accept-post': 'application/json' },
+      },
+    })
+    .get('/v1/change-sets', answer('listChangeSets'), {
+      operation: { id: 'listChangeSets', path: '/v1/change-sets', answers: answers.listChangeSets },
+      scopes: ['plans:read'],
+      produces: ['application/json'],
+      parameters: inputs.listChangeSetsInput.parameters,
+    })
+    .all('/v1/change-sets', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/change-sets', allow: 'GET, HEAD, OPTIONS', accepts: {} },
+    })
+    .get('/v1/revisions', answer('listAllRevisions'), {
+      operation: { id: 'listAllRevisions', path: '/v1/revisions', answers: answers.listAllRevisions },
+      scopes: ['plans:read'],
+      produces: ['application/json'],
+      parameters: inputs.listAllRevisionsInput.parameters,
+    })
+    .all('/v1/revisions', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/revisions', allow: 'GET, HEAD, OPTIONS', accepts: {} },
+    })
     .get('/v1/objects/:objectId', answer('getObject'), {
       operation: { id: 'getObject', path: '/v1/objects/{objectId}', answers: answers.getObject },
       scopes: ['plans:read'],
@@ -301,6 +338,16 @@ export function createRoutes<Context>(
     .all('/v1/changes', () => undefined, {
       parse: 'none',
       methods: { path: '/v1/changes', allow: 'GET, HEAD, OPTIONS', accepts: {} },
+    })
+    .get('/v1/manifest', answer('getManifest'), {
+      operation: { id: 'getManifest', path: '/v1/manifest', answers: answers.getManifest },
+      scopes: ['plans:read'],
+      produces: ['application/json'],
+      parameters: inputs.getManifestInput.parameters,
+    })
+    .all('/v1/manifest', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/manifest', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     })
     .get('/v1/pipeline', answer('getPipeline'), {
       operation: { id: 'getPipeline', path: '/v1/pipeline', answers: answers.getPipeline },

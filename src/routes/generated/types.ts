@@ -319,6 +319,75 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/transactions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Write several plans together
+         * @description Stores all of the writes, or none. Each plan gets its own revision, and all of them share one change set. A quote
+         *     for one county and year sees either all of the writes or none. Searches, exports, pages of the feed, and separate
+         *     reads can see some before others.
+         *
+         *     A refusal has the problem of the first write that failed, and `errors` lists the failures of all writes, such as
+         *     `/writes/1/revision`.
+         *
+         *     The plans must belong to one organization, and no `objectId` may appear twice or move between them. Together they
+         *     can have 2 MiB and 4,000 objects, counting the larger of each plan's stored and new versions. A larger
+         *     transaction returns 413.
+         */
+        post: operations["createTransaction"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/change-sets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List change sets
+         * @description Returns the newest 200 change sets that have a write in the period, newest first. To undo one, list its revisions with `listAllRevisions`, and send an `undo` for each to `createTransaction`.
+         */
+        get: operations["listChangeSets"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/revisions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the revisions of all plans
+         * @description Returns the writes that match all given filters, newest first, including deletions. Send a `Change-Token` to be sure that a write is included. With `changeSet`, the response includes every write so far, or is 503 if the history is too far behind.
+         */
+        get: operations["listAllRevisions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/objects/{objectId}": {
         parameters: {
             query?: never;
@@ -491,6 +560,26 @@ export interface paths {
          *     - `stopping`: the server is shutting down. Reconnect.
          */
         get: operations["changes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/manifest": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the current revision of every plan
+         * @description Lets a mirror catch up without a full export. Read all pages, fetch the plans whose revisions differ from yours with `Cache-Control: no-cache`, and drop those that are not listed. Then follow `changes` from the first page's `Change-Token`. A plan that changes while you read is listed again on a later page.
+         */
+        get: operations["getManifest"];
         put?: never;
         post?: never;
         delete?: never;
@@ -798,7 +887,14 @@ export interface components {
             onBehalfOf?: string;
             /** @example The insurer corrected its rates */
             reason?: string;
+            /** @description Only in `listAllRevisions`, or with `hasChangeSets=true`. */
+            changeSet?: components["schemas"]["ChangeSetId"];
         };
+        /**
+         * @description Identifies the writes of one change within an organization.
+         * @example 5d1e08b2
+         */
+        ChangeSetId: string;
         /**
          * @description A strong entity tag, including its quotes.
          * @example "1511222400000000"
@@ -1283,6 +1379,74 @@ export interface components {
          * @example /planType
          */
         JsonPointer: string;
+        /**
+         * @example {
+         *       "writes": [
+         *         {
+         *           "action": "put",
+         *           "objectId": "harbor-gold",
+         *           "revision": 0,
+         *           "plan": {
+         *             "objectId": "harbor-gold",
+         *             "objectType": "plan",
+         *             "_org": "example.com",
+         *             "planType": "HMO",
+         *             "creationDate": "12-01-2026",
+         *             "linkedPlanServices": [],
+         *             "planCostShares": {
+         *               "objectId": "harbor-gold-costs",
+         *               "objectType": "membercostshare",
+         *               "_org": "example.com",
+         *               "deductible": 1500,
+         *               "copay": 25
+         *             }
+         *           }
+         *         }
+         *       ]
+         *     }
+         */
+        Transaction: {
+            writes: components["schemas"]["TransactionWrite"][];
+            /** @description Whether the market itself is changing, so that tax credits should follow. In a declared market, a new silver or dental plan then counts toward the benchmark, and one that is deleted or leaves a county is not reported as missing. The plan needs a `state` and a `planYear`. See `optionalPlans`. */
+            updatesBenchmark?: boolean;
+        };
+        TransactionWrite: {
+            /**
+             * @description `put` creates or replaces the plan. `undo` reverses one revision and keeps later changes, and also needs the scope `plans:read`. Undoing a creation deletes the plan, unless it has been edited. What is already undone is `unchanged`.
+             * @enum {string}
+             */
+            action: "put" | "delete" | "undo";
+            objectId: components["schemas"]["ObjectId"];
+            /**
+             * Format: int64
+             * @description For `put` and `delete`, the plan's current revision, which is its `ETag` without the quotes, or 0 to create it. For `undo`, the revision to reverse.
+             */
+            revision: number;
+            /** @description Required for `put`, and not allowed otherwise. */
+            plan?: components["schemas"]["Plan"];
+        };
+        TransactionResult: {
+            changeSet: components["schemas"]["ChangeSetId"];
+            /** @description One for each write, in the same order. */
+            items: components["schemas"]["TransactionItem"][];
+        };
+        TransactionItem: {
+            objectId: components["schemas"]["ObjectId"];
+            /** @enum {string} */
+            outcome: "created" | "replaced" | "deleted" | "unchanged";
+            /**
+             * Format: int64
+             * @description The revision of this write. If it is `unchanged`, and in a dry run, the plan's current revision, or 0 if there is no plan.
+             */
+            revision: number;
+        };
+        Manifest: {
+            items: {
+                objectId: components["schemas"]["ObjectId"];
+                revision: components["schemas"]["RevisionNumber"];
+            }[];
+            cursor?: components["schemas"]["NextCursor"];
+        };
         /** @description The result of one line of an import. */
         ImportLine: {
             line: components["schemas"]["LineNumber"];
@@ -1432,6 +1596,8 @@ export interface components {
                 counties?: components["schemas"]["County"][];
                 objectIds: components["schemas"]["ObjectId"][];
             }[];
+            /** @description Plans that count toward the benchmark wherever they are sold, and are never reported as missing. A transaction with `updatesBenchmark` adds to this list. Sending `benchmarkPlans` without it removes the plans that those name. */
+            optionalPlans?: components["schemas"]["ObjectId"][];
             /** @description The counties that each ZIP code is in, including those in other states. The list applies to all plan years; where lists differ, the newest year's wins. */
             zipCodes?: {
                 zipCode: string;
@@ -2660,6 +2826,53 @@ export interface components {
             actor: components["schemas"]["Actor"];
             statedByClient?: components["schemas"]["StatedByClient"];
             _org: components["schemas"]["RevisionOrg"];
+        };
+        PlanRevisionPage: {
+            items: components["schemas"]["PlanRevision"][];
+            cursor?: components["schemas"]["NextCursor"];
+        };
+        PlanRevision: {
+            objectId: components["schemas"]["ObjectId"];
+            revision: components["schemas"]["RevisionNumber"];
+            operation: components["schemas"]["RevisionOperation"];
+            /** Format: date-time */
+            at: string;
+            actor: components["schemas"]["Actor"];
+            statedByClient?: components["schemas"]["StatedByClient"];
+            _org: components["schemas"]["RevisionOrg"];
+        };
+        ChangeSets: {
+            items: components["schemas"]["ChangeSetSummary"][];
+            /** @description False if there are more. Use `to` or `org` to list them. */
+            isComplete: boolean;
+        };
+        /** @description Describes all writes of a change set, including those outside the requested period. */
+        ChangeSetSummary: {
+            changeSet: components["schemas"]["ChangeSetId"];
+            _org: components["schemas"]["RevisionOrg"];
+            /** @description The most frequent `Change-Reason` of its writes. */
+            reason?: string;
+            /** @description Up to five, those with the most writes first. */
+            actors: components["schemas"]["Actor"][];
+            /** Format: date-time */
+            firstAt: string;
+            /** Format: date-time */
+            lastAt: string;
+            /**
+             * Format: int64
+             * @description Writes that created a plan.
+             */
+            created: number;
+            /**
+             * Format: int64
+             * @description Writes that replaced or patched one.
+             */
+            changed: number;
+            /**
+             * Format: int64
+             * @description Writes that deleted one.
+             */
+            deleted: number;
         };
         Revision: {
             revision: components["schemas"]["RevisionNumber"];
@@ -3948,7 +4161,7 @@ export interface components {
          * @description The error types in this version.
          * @enum {string}
          */
-        ProblemType: "urn:planbase:problem:malformed-body" | "urn:planbase:problem:malformed-parameter" | "urn:planbase:problem:foreign-cursor" | "urn:planbase:problem:unauthenticated" | "urn:planbase:problem:invalid-token" | "urn:planbase:problem:insufficient-scope" | "urn:planbase:problem:foreign-org" | "urn:planbase:problem:not-found" | "urn:planbase:problem:method-not-allowed" | "urn:planbase:problem:not-acceptable" | "urn:planbase:problem:body-timeout" | "urn:planbase:problem:stalled" | "urn:planbase:problem:already-exists" | "urn:planbase:problem:object-owned" | "urn:planbase:problem:rebuild-running" | "urn:planbase:problem:patch-test-failed" | "urn:planbase:problem:undo-conflict" | "urn:planbase:problem:too-old" | "urn:planbase:problem:cursor-expired" | "urn:planbase:problem:precondition-failed" | "urn:planbase:problem:body-too-large" | "urn:planbase:problem:head-too-large" | "urn:planbase:problem:unsupported-media-type" | "urn:planbase:problem:invalid-body" | "urn:planbase:problem:invalid-result" | "urn:planbase:problem:patch-not-applicable" | "urn:planbase:problem:idempotency-key-reused" | "urn:planbase:problem:precondition-required" | "urn:planbase:problem:too-many-requests" | "urn:planbase:problem:internal" | "urn:planbase:problem:unavailable" | "urn:planbase:problem:outcome-unknown" | "urn:planbase:problem:stopping";
+        ProblemType: "urn:planbase:problem:malformed-body" | "urn:planbase:problem:malformed-parameter" | "urn:planbase:problem:foreign-cursor" | "urn:planbase:problem:unauthenticated" | "urn:planbase:problem:invalid-token" | "urn:planbase:problem:insufficient-scope" | "urn:planbase:problem:foreign-org" | "urn:planbase:problem:not-found" | "urn:planbase:problem:method-not-allowed" | "urn:planbase:problem:not-acceptable" | "urn:planbase:problem:body-timeout" | "urn:planbase:problem:stalled" | "urn:planbase:problem:already-exists" | "urn:planbase:problem:object-owned" | "urn:planbase:problem:rebuild-running" | "urn:planbase:problem:patch-test-failed" | "urn:planbase:problem:undo-conflict" | "urn:planbase:problem:too-old" | "urn:planbase:problem:cursor-expired" | "urn:planbase:problem:precondition-failed" | "urn:planbase:problem:body-too-large" | "urn:planbase:problem:too-many-plans" | "urn:planbase:problem:head-too-large" | "urn:planbase:problem:unsupported-media-type" | "urn:planbase:problem:invalid-body" | "urn:planbase:problem:invalid-result" | "urn:planbase:problem:patch-not-applicable" | "urn:planbase:problem:idempotency-key-reused" | "urn:planbase:problem:precondition-required" | "urn:planbase:problem:too-many-requests" | "urn:planbase:problem:internal" | "urn:planbase:problem:unavailable" | "urn:planbase:problem:outcome-unknown" | "urn:planbase:problem:stopping";
         Fault: {
             /** @description Where the error is: a JSON Pointer (RFC 6901) into the body, a parameter name, or, for `undo-conflict`, a path as in `ValueChange`. */
             pointer: string;
@@ -4081,6 +4294,33 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
+        /** @description A new plan already exists (`already-exists`), an `objectId` is in use by another plan (`object-owned`), or later revisions contradict an undo (`undo-conflict`). Nothing was written. */
+        TransactionConflict: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description A plan has changed since you read it; `errors` lists which. Nothing was written. */
+        OutdatedWrite: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description A write is invalid, or an undo would make its plan invalid; `errors` lists what to fix. Or the `Idempotency-Key` was already used with a different body. */
+        InvalidTransaction: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
         /** @description Another rebuild is running. */
         Rebuilding: {
             headers: {
@@ -4114,6 +4354,24 @@ export interface components {
         };
         /** @description The body, or the resulting plan, exceeds the size limit. */
         TooLarge: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description The organization has as many plans as the operator allows. */
+        TooManyPlans: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description The request exceeds a size limit, or the organization would have more plans than the operator allows. */
+        TooLargeOrTooMany: {
             headers: {
                 [name: string]: unknown;
             };
@@ -4275,7 +4533,7 @@ export interface components {
          */
         LastEventId: components["schemas"]["Position"];
         /**
-         * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same key and body returns the first response instead of creating another plan. Reusing the key with a different body returns 422.
+         * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same key and body returns the first response instead of writing again. Reusing the key with a different body returns 422.
          * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
          */
         IdempotencyKey: string;
@@ -4294,6 +4552,22 @@ export interface components {
          * @example The insurer corrected its rates
          */
         ChangeReason: components["schemas"]["HeaderText"];
+        /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+        ChangeSet: components["schemas"]["ChangeSetId"];
+        /** @description Whether `statedByClient` includes `changeSet`. */
+        HasChangeSets: boolean;
+        /** @description Only this organization's writes. Useful with a token that sees several. */
+        HistoryOrg: components["schemas"]["Org"];
+        /**
+         * @description Only writes at this time or later.
+         * @example 2026-03-01T00:00:00Z
+         */
+        HistoryFrom: string;
+        /**
+         * @description Only writes before this time.
+         * @example 2036-03-01T00:00:00Z
+         */
+        HistoryTo: string;
         /**
          * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable; `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
          * @example wait=5
@@ -4525,7 +4799,7 @@ export interface operations {
             };
             header?: {
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same key and body returns the first response instead of creating another plan. Reusing the key with a different body returns 422.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same key and body returns the first response instead of writing again. Reusing the key with a different body returns 422.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
@@ -4544,6 +4818,8 @@ export interface operations {
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
+                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+                "Change-Set"?: components["parameters"]["ChangeSet"];
             };
             path?: never;
             cookie?: never;
@@ -4597,7 +4873,7 @@ export interface operations {
             406: components["responses"]["NotAcceptable"];
             408: components["responses"]["BodyTimeout"];
             409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
+            413: components["responses"]["TooLargeOrTooMany"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["InvalidOrReused"];
             429: components["responses"]["TooManyRequests"];
@@ -4921,6 +5197,8 @@ export interface operations {
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
+                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+                "Change-Set"?: components["parameters"]["ChangeSet"];
             };
             path: {
                 /** @description The plan's `objectId`, percent-encoded. */
@@ -4982,7 +5260,7 @@ export interface operations {
             408: components["responses"]["BodyTimeout"];
             409: components["responses"]["Owned"];
             412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
+            413: components["responses"]["TooLargeOrTooMany"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Invalid"];
             428: components["responses"]["PreconditionRequired"];
@@ -5022,6 +5300,8 @@ export interface operations {
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
+                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+                "Change-Set"?: components["parameters"]["ChangeSet"];
             };
             path: {
                 /** @description The plan's `objectId`, percent-encoded. */
@@ -5085,6 +5365,8 @@ export interface operations {
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
+                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+                "Change-Set"?: components["parameters"]["ChangeSet"];
             };
             path: {
                 /** @description The plan's `objectId`, percent-encoded. */
@@ -5184,6 +5466,8 @@ export interface operations {
                 limit?: components["parameters"]["Limit"];
                 /** @description The `cursor` from the previous page. Alternatively, follow that page's `Link` header, which holds the complete URL. */
                 cursor?: components["parameters"]["Cursor"];
+                /** @description Whether `statedByClient` includes `changeSet`. */
+                hasChangeSets?: components["parameters"]["HasChangeSets"];
             };
             header?: {
                 /**
@@ -5282,6 +5566,8 @@ export interface operations {
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
+                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+                "Change-Set"?: components["parameters"]["ChangeSet"];
             };
             path: {
                 /** @description The plan's `objectId`, percent-encoded. */
@@ -5326,6 +5612,7 @@ export interface operations {
             406: components["responses"]["NotAcceptable"];
             409: components["responses"]["OwnedOrContradicted"];
             412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["TooManyPlans"];
             422: components["responses"]["InvalidWithoutChange"];
             428: components["responses"]["PreconditionRequired"];
             429: components["responses"]["TooManyRequests"];
@@ -5402,6 +5689,180 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    createTransaction: {
+        parameters: {
+            query?: {
+                /** @description Checks everything and stores nothing. Ignores `Idempotency-Key`. */
+                isDryRun?: boolean;
+            };
+            header?: {
+                /**
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same key and body returns the first response instead of writing again. Reusing the key with a different body returns 422.
+                 * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
+                 */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /**
+                 * @description The person you are making this change for, such as a user of your portal. The history shows it under `statedByClient`, next to the token's subject. It does not grant any access.
+                 * @example Jo%C3%ABlle Baker
+                 */
+                "On-Behalf-Of"?: components["parameters"]["OnBehalfOf"];
+                /**
+                 * @description Why you are making this change. The history shows it under `statedByClient`.
+                 * @example The insurer corrected its rates
+                 */
+                "Change-Reason"?: components["parameters"]["ChangeReason"];
+                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+                "Change-Set"?: components["parameters"]["ChangeSet"];
+                /**
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable; `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
+                 * @example wait=5
+                 */
+                Prefer?: components["parameters"]["Prefer"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Transaction"];
+            };
+        };
+        responses: {
+            /** @description All writes are stored or, in a dry run, would be. `Prefer: return=minimal` changes nothing here. */
+            200: {
+                headers: {
+                    "Change-Token": components["headers"]["ChangeToken"];
+                    "Idempotency-Replayed": components["headers"]["IdempotencyReplayed"];
+                    "Indexing-State": components["headers"]["IndexingState"];
+                    "Preference-Applied": components["headers"]["PreferenceApplied"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TransactionResult"];
+                };
+            };
+            400: components["responses"]["Malformed"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            408: components["responses"]["BodyTimeout"];
+            409: components["responses"]["TransactionConflict"];
+            412: components["responses"]["OutdatedWrite"];
+            413: components["responses"]["TooLargeOrTooMany"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["InvalidTransaction"];
+            429: components["responses"]["TooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["UnavailableOrUnknown"];
+        };
+    };
+    listChangeSets: {
+        parameters: {
+            query?: {
+                /** @description Only this organization's writes. Useful with a token that sees several. */
+                org?: components["parameters"]["HistoryOrg"];
+                /**
+                 * @description Only writes at this time or later.
+                 * @example 2026-03-01T00:00:00Z
+                 */
+                from?: components["parameters"]["HistoryFrom"];
+                /**
+                 * @description Only writes before this time.
+                 * @example 2036-03-01T00:00:00Z
+                 */
+                to?: components["parameters"]["HistoryTo"];
+            };
+            header?: {
+                /**
+                 * @description The `Change-Token` of an earlier write. The response then includes that write, or is 503 if that takes too long.
+                 * @example 1511222400000000
+                 */
+                "Change-Token"?: components["parameters"]["ChangeToken"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The change sets. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChangeSets"];
+                };
+            };
+            400: components["responses"]["Malformed"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listAllRevisions: {
+        parameters: {
+            query?: {
+                /** @description Only this organization's writes. Useful with a token that sees several. */
+                org?: components["parameters"]["HistoryOrg"];
+                /**
+                 * @description Only writes at this time or later.
+                 * @example 2026-03-01T00:00:00Z
+                 */
+                from?: components["parameters"]["HistoryFrom"];
+                /**
+                 * @description Only writes before this time.
+                 * @example 2036-03-01T00:00:00Z
+                 */
+                to?: components["parameters"]["HistoryTo"];
+                /** @description Only the writes of this change set. */
+                changeSet?: components["schemas"]["ChangeSetId"];
+                /** @description Only this kind of write. */
+                operation?: components["schemas"]["RevisionOperation"];
+                /** @description Only the writes of these plans. Repeat the parameter for up to 20 plans. */
+                objectId?: components["schemas"]["ObjectId"][];
+                /**
+                 * @description Maximum number of items per page.
+                 * @example 20
+                 */
+                limit?: components["parameters"]["Limit"];
+                /** @description The `cursor` from the previous page. Alternatively, follow that page's `Link` header, which holds the complete URL. */
+                cursor?: components["parameters"]["Cursor"];
+            };
+            header?: {
+                /**
+                 * @description The `Change-Token` of an earlier write. The response then includes that write, or is 503 if that takes too long.
+                 * @example 1511222400000000
+                 */
+                "Change-Token"?: components["parameters"]["ChangeToken"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of revisions. */
+            200: {
+                headers: {
+                    Link: components["headers"]["NextLink"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PlanRevisionPage"];
+                };
+            };
+            400: components["responses"]["Malformed"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getObject: {
         parameters: {
             query?: never;
@@ -5467,6 +5928,8 @@ export interface operations {
             query?: {
                 /** @description The organization. Defaults to the token's organization. */
                 org?: components["schemas"]["Org"];
+                /** @description Whether to include `optionalPlans`. */
+                hasOptionalPlans?: boolean;
             };
             header?: never;
             path: {
@@ -5809,6 +6272,8 @@ export interface operations {
                 since?: components["parameters"]["Since"];
                 /** @description Maximum number of changes per page. Pages with large changes are shorter. */
                 limit?: components["parameters"]["ChangesLimit"];
+                /** @description Whether `statedByClient` includes `changeSet`. */
+                hasChangeSets?: components["parameters"]["HasChangeSets"];
             };
             header?: {
                 /**
@@ -5843,6 +6308,41 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             406: components["responses"]["NotAcceptable"];
             410: components["responses"]["Gone"];
+            429: components["responses"]["TooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getManifest: {
+        parameters: {
+            query?: {
+                /** @description Maximum number of plans per page. */
+                limit?: number;
+                /** @description The `cursor` from the previous page. Alternatively, follow that page's `Link` header, which holds the complete URL. */
+                cursor?: components["parameters"]["Cursor"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of plans, least recently changed first. */
+            200: {
+                headers: {
+                    Link: components["headers"]["NextLink"];
+                    /** @description The position of the feed when this page was read. */
+                    "Change-Token": components["schemas"]["Position"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Manifest"];
+                };
+            };
+            400: components["responses"]["Malformed"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            406: components["responses"]["NotAcceptable"];
             429: components["responses"]["TooManyRequests"];
             431: components["responses"]["HeadTooLarge"];
             503: components["responses"]["Unavailable"];
@@ -6119,6 +6619,8 @@ export interface operations {
                  * @example handling=strict
                  */
                 Prefer?: string;
+                /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
+                "Change-Set"?: components["parameters"]["ChangeSet"];
             };
             path?: never;
             cookie?: never;

@@ -1,26 +1,5 @@
 // Generated from the contract by openapi-elysia. Change the contract instead.
 var __commonJS = (cb, mod) => () => (mod || cb((mod = { exports: {} }).exports, mod), mod.exports);
-var require_ucs2length = __commonJS(function(exports) {
-  Object.defineProperty(exports, "__esModule", { value: true });
-  function ucs2length(str) {
-    const len = str.length;
-    let length = 0;
-    let pos = 0;
-    let value;
-    while (pos < len) {
-      length++;
-      value = str.charCodeAt(pos++);
-      if (value >= 55296 && value <= 56319 && pos < len) {
-        value = str.charCodeAt(pos);
-        if ((value & 64512) === 56320)
-          pos++;
-      }
-    }
-    return length;
-  }
-  exports.default = ucs2length;
-  ucs2length.code = 'require("ajv/dist/runtime/ucs2length").default';
-});
 var require_formats = __commonJS(function(exports) {
   Object.defineProperty(exports, "__esModule", { value: true });
   exports.formatNames = exports.fastFormats = exports.fullFormats = undefined;
@@ -195,6 +174,27 @@ var require_formats = __commonJS(function(exports) {
       return false;
     }
   }
+});
+var require_ucs2length = __commonJS(function(exports) {
+  Object.defineProperty(exports, "__esModule", { value: true });
+  function ucs2length(str) {
+    const len = str.length;
+    let length = 0;
+    let pos = 0;
+    let value;
+    while (pos < len) {
+      length++;
+      value = str.charCodeAt(pos++);
+      if (value >= 55296 && value <= 56319 && pos < len) {
+        value = str.charCodeAt(pos);
+        if ((value & 64512) === 56320)
+          pos++;
+      }
+    }
+    return length;
+  }
+  exports.default = ucs2length;
+  ucs2length.code = 'require("ajv/dist/runtime/ucs2length").default';
 });
 var maxFaults = 1000;
 var maxNameLength = 128;
@@ -403,8 +403,8 @@ function withArticle(type) {
 function counted(limit, unit) {
   return `${limit} ${unit}${limit === 1 ? "" : "s"}`;
 }
-var checkAge = validate1102;
-function validate1102(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAge = validate1150;
+function validate1150(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -415,11 +415,11 @@ function validate1102(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
     }
   }
-  validate1102.errors = vErrors;
+  validate1150.errors = vErrors;
   return errors === 0;
 }
-var checkAmount = validate1142;
-function validate1142(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAmount = validate1191;
+function validate1191(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -429,11 +429,11 @@ function validate1142(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate1142.errors = vErrors;
+  validate1191.errors = vErrors;
   return errors === 0;
 }
-var checkCacheControl = validate1103;
-function validate1103(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCacheControl = validate1151;
+function validate1151(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -442,37 +442,324 @@ function validate1103(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "private, no-cache") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "private, no-cache" }, message: "must be equal to constant" });
   }
-  validate1103.errors = vErrors;
+  validate1151.errors = vErrors;
   return errors === 0;
 }
-var checkCacheStatus = validate1104;
-var pattern293 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
-function validate1104(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCacheStatus = validate1152;
+var pattern307 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
+function validate1152(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern293.test(data)) {
+    if (!pattern307.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" }, message: 'must match pattern "' + "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1104.errors = vErrors;
+  validate1152.errors = vErrors;
   return errors === 0;
 }
-var checkChanges = validate1143;
+var checkChangeSetId = validate1192;
+var pattern3 = new RegExp("^[A-Za-z0-9._:~-]{1,128}$", "u");
+function validate1192(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (typeof data === "string") {
+    if (!pattern3.test(data)) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[A-Za-z0-9._:~-]{1,128}$" }, message: 'must match pattern "' + "^[A-Za-z0-9._:~-]{1,128}$" + '"' });
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
+  }
+  validate1192.errors = vErrors;
+  return errors === 0;
+}
+var checkChangeSets = validate1193;
 var func3 = Object.prototype.hasOwnProperty;
-var schema747 = { "type": "object", "additionalProperties": false, "required": ["position", "revision", "operation", "objectId", "at", "plan"], "properties": { "position": { "$ref": "#/$defs/Position" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "type": "string", "enum": ["create", "replace", "patch", "delete", "touch"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "actor": { "type": "string" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "at": { "type": "string", "format": "date-time" }, "etag": { "$ref": "#/$defs/EntityTag" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
+var schema696 = { "type": "object", "additionalProperties": false, "required": ["changeSet", "_org", "actors", "firstAt", "lastAt", "created", "changed", "deleted"], "properties": { "changeSet": { "$ref": "#/$defs/ChangeSetId" }, "_org": { "$ref": "#/$defs/RevisionOrg" }, "reason": { "type": "string" }, "actors": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/Actor" } } }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "created": { "type": "integer", "minimum": 0 }, "changed": { "type": "integer", "minimum": 0 }, "deleted": { "type": "integer", "minimum": 0 } } };
+var formats4 = require_formats().fullFormats["date-time"];
+function validate347(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.changeSet === undefined || !func3.call(data, "changeSet")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "changeSet" }, message: "must have required property '" + "changeSet" + "'" });
+    }
+    if (data._org === undefined || !func3.call(data, "_org")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "_org" }, message: "must have required property '" + "_org" + "'" });
+    }
+    if (data.actors === undefined || !func3.call(data, "actors")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "actors" }, message: "must have required property '" + "actors" + "'" });
+    }
+    if (data.firstAt === undefined || !func3.call(data, "firstAt")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "firstAt" }, message: "must have required property '" + "firstAt" + "'" });
+    }
+    if (data.lastAt === undefined || !func3.call(data, "lastAt")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "lastAt" }, message: "must have required property '" + "lastAt" + "'" });
+    }
+    if (data.created === undefined || !func3.call(data, "created")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "created" }, message: "must have required property '" + "created" + "'" });
+    }
+    if (data.changed === undefined || !func3.call(data, "changed")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "changed" }, message: "must have required property '" + "changed" + "'" });
+    }
+    if (data.deleted === undefined || !func3.call(data, "deleted")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "deleted" }, message: "must have required property '" + "deleted" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!func3.call(schema696.properties, key0)) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["changeSet", "_org", "reason", "actors", "firstAt", "lastAt", "created", "changed", "deleted"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.changeSet !== undefined && func3.call(data, "changeSet")) {
+      let data0 = data.changeSet;
+      if (typeof data0 === "string") {
+        if (!pattern3.test(data0)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/changeSet", keyword: "pattern", params: { pattern: "^[A-Za-z0-9._:~-]{1,128}$" }, message: 'must match pattern "' + "^[A-Za-z0-9._:~-]{1,128}$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/changeSet", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data._org !== undefined && func3.call(data, "_org")) {
+      if (typeof data._org !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.reason !== undefined && func3.call(data, "reason")) {
+      if (typeof data.reason !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.actors !== undefined && func3.call(data, "actors")) {
+      let data3 = data.actors;
+      const _errs12 = errors;
+      let valid3 = true;
+      const _errs13 = errors;
+      if (Array.isArray(data3)) {
+        if (data3.length < 6) {
+          errors = (vErrors ??= []).push({});
+        }
+      }
+      var _valid0 = _errs13 === errors;
+      errors = _errs12;
+      if (vErrors !== null) {
+        if (_errs12) {
+          vErrors.length = _errs12;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs14 = errors;
+        if (Array.isArray(data3)) {
+          const len0 = data3.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            if (typeof data3[i0] !== "string") {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/actors/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
+            }
+          }
+        }
+        var _valid0 = _errs14 === errors;
+        valid3 = _valid0;
+      }
+      if (!valid3) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/actors", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+      }
+      if (Array.isArray(data3)) {
+        if (data3.length > 5) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/actors", keyword: "maxItems", params: { limit: 5 }, message: "must NOT have more than 5 items" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/actors", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+    if (data.firstAt !== undefined && func3.call(data, "firstAt")) {
+      let data5 = data.firstAt;
+      if (typeof data5 === "string") {
+        if (!formats4.validate(data5)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/firstAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/firstAt", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.lastAt !== undefined && func3.call(data, "lastAt")) {
+      let data6 = data.lastAt;
+      if (typeof data6 === "string") {
+        if (!formats4.validate(data6)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/lastAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/lastAt", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.created !== undefined && func3.call(data, "created")) {
+      let data7 = data.created;
+      if (!(typeof data7 == "number" && (!(data7 % 1) && !isNaN(data7)) && isFinite(data7))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/created", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data7 == "number" && isFinite(data7)) {
+        if (data7 < 0 || isNaN(data7)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/created", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+    }
+    if (data.changed !== undefined && func3.call(data, "changed")) {
+      let data8 = data.changed;
+      if (!(typeof data8 == "number" && (!(data8 % 1) && !isNaN(data8)) && isFinite(data8))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/changed", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data8 == "number" && isFinite(data8)) {
+        if (data8 < 0 || isNaN(data8)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/changed", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+    }
+    if (data.deleted !== undefined && func3.call(data, "deleted")) {
+      let data9 = data.deleted;
+      if (!(typeof data9 == "number" && (!(data9 % 1) && !isNaN(data9)) && isFinite(data9))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/deleted", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data9 == "number" && isFinite(data9)) {
+        if (data9 < 0 || isNaN(data9)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/deleted", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate347.errors = vErrors;
+  return errors === 0;
+}
+function validate1194(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.items === undefined || !func3.call(data, "items")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" });
+    }
+    if (data.isComplete === undefined || !func3.call(data, "isComplete")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "isComplete" }, message: "must have required property '" + "isComplete" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "items" || key0 === "isComplete")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["items", "isComplete"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.items !== undefined && func3.call(data, "items")) {
+      let data0 = data.items;
+      const _errs4 = errors;
+      let valid1 = true;
+      const _errs5 = errors;
+      if (Array.isArray(data0)) {
+        if (data0.length < 201) {
+          errors = (vErrors ??= []).push({});
+        }
+      }
+      var _valid0 = _errs5 === errors;
+      errors = _errs4;
+      if (vErrors !== null) {
+        if (_errs4) {
+          vErrors.length = _errs4;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs6 = errors;
+        if (Array.isArray(data0)) {
+          const len0 = data0.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            if (!validate347(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate347.errors : append(vErrors, validate347.errors);
+              errors = vErrors.length;
+            }
+          }
+        }
+        var _valid0 = _errs6 === errors;
+        valid1 = _valid0;
+      }
+      if (!valid1) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+      }
+      if (Array.isArray(data0)) {
+        if (data0.length > 200) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "maxItems", params: { limit: 200 }, message: "must NOT have more than 200 items" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+    if (data.isComplete !== undefined && func3.call(data, "isComplete")) {
+      if (typeof data.isComplete !== "boolean") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/isComplete", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate1194.errors = vErrors;
+  return errors === 0;
+}
+function validate1193(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1194(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1194.errors : append(vErrors, validate1194.errors);
+    errors = vErrors.length;
+  }
+  validate1193.errors = vErrors;
+  return errors === 0;
+}
+var checkChanges = validate1197;
+var schema797 = { "type": "object", "additionalProperties": false, "required": ["position", "revision", "operation", "objectId", "at", "plan"], "properties": { "position": { "$ref": "#/$defs/Position" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "type": "string", "enum": ["create", "replace", "patch", "delete", "touch"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "actor": { "type": "string" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "at": { "type": "string", "format": "date-time" }, "etag": { "$ref": "#/$defs/EntityTag" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
 var func0 = require_ucs2length().default;
-var func91 = chooseBranch;
+var func92 = chooseBranch;
 var pattern1 = new RegExp("^[A-Za-z0-9._~-]{1,2048}$", "u");
 var pattern0 = new RegExp("^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$", "u");
-var pattern5 = new RegExp("^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$", "u");
-var pattern3 = new RegExp('^"[A-Za-z0-9._~-]{1,64}"$', "u");
-var formats4 = require_formats().fullFormats["date-time"];
-var schema18 = { "type": "object", "additionalProperties": false, "required": ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate"], "properties": { "planCostShares": { "$ref": "#/$defs/MemberCostShare" }, "linkedPlanServices": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/PlanService" } } }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "plan" }, "planType": { "type": "string", "minLength": 1, "maxLength": 64, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "planName": { "type": "string", "minLength": 1, "maxLength": 1000, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "issuer": { "type": "string", "minLength": 1, "maxLength": 255, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "validFrom": { "$ref": "#/$defs/Day" }, "validTo": { "$ref": "#/$defs/Day" }, "state": { "$ref": "#/$defs/State" }, "market": { "$ref": "#/$defs/Label" }, "metalLevel": { "$ref": "#/$defs/Label" }, "documents": { "$ref": "#/$defs/Documents" }, "attributes": { "$ref": "#/$defs/Attributes" }, "premiums": { "type": "array", "maxItems": 500, "if": { "minItems": 501 }, "else": { "items": { "$ref": "#/$defs/Premium" } } }, "ehbShare": { "type": "number", "minimum": 0, "maximum": 1 }, "offeredTo": { "type": "string", "enum": ["adults", "children"] }, "birthCost": { "$ref": "#/$defs/Amount" }, "diabetesCost": { "$ref": "#/$defs/Amount" }, "fractureCost": { "$ref": "#/$defs/Amount" }, "benefits": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/Benefit" } } } } };
-var schema19 = { "type": "object", "additionalProperties": false, "required": ["deductible", "_org", "copay", "objectId", "objectType"], "properties": { "deductible": { "$ref": "#/$defs/Amount" }, "copay": { "$ref": "#/$defs/Amount" }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "membercostshare" }, "familyDeductible": { "$ref": "#/$defs/Amount" }, "drugDeductible": { "$ref": "#/$defs/Amount" }, "familyDrugDeductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/Amount" }, "otherTiers": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/PlanTier" } } } } };
-function validate12(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var pattern7 = new RegExp("^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$", "u");
+var pattern5 = new RegExp('^"[A-Za-z0-9._~-]{1,64}"$', "u");
+function validate327(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "onBehalfOf" || key0 === "reason" || key0 === "changeSet")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["onBehalfOf", "reason", "changeSet"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.onBehalfOf !== undefined && func3.call(data, "onBehalfOf")) {
+      if (typeof data.onBehalfOf !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/onBehalfOf", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.reason !== undefined && func3.call(data, "reason")) {
+      if (typeof data.reason !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.changeSet !== undefined && func3.call(data, "changeSet")) {
+      let data2 = data.changeSet;
+      if (typeof data2 === "string") {
+        if (!pattern3.test(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/changeSet", keyword: "pattern", params: { pattern: "^[A-Za-z0-9._:~-]{1,128}$" }, message: 'must match pattern "' + "^[A-Za-z0-9._:~-]{1,128}$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/changeSet", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate327.errors = vErrors;
+  return errors === 0;
+}
+var schema21 = { "type": "object", "additionalProperties": false, "required": ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate"], "properties": { "planCostShares": { "$ref": "#/$defs/MemberCostShare" }, "linkedPlanServices": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/PlanService" } } }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "plan" }, "planType": { "type": "string", "minLength": 1, "maxLength": 64, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "planName": { "type": "string", "minLength": 1, "maxLength": 1000, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "issuer": { "type": "string", "minLength": 1, "maxLength": 255, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "validFrom": { "$ref": "#/$defs/Day" }, "validTo": { "$ref": "#/$defs/Day" }, "state": { "$ref": "#/$defs/State" }, "market": { "$ref": "#/$defs/Label" }, "metalLevel": { "$ref": "#/$defs/Label" }, "documents": { "$ref": "#/$defs/Documents" }, "attributes": { "$ref": "#/$defs/Attributes" }, "premiums": { "type": "array", "maxItems": 500, "if": { "minItems": 501 }, "else": { "items": { "$ref": "#/$defs/Premium" } } }, "ehbShare": { "type": "number", "minimum": 0, "maximum": 1 }, "offeredTo": { "type": "string", "enum": ["adults", "children"] }, "birthCost": { "$ref": "#/$defs/Amount" }, "diabetesCost": { "$ref": "#/$defs/Amount" }, "fractureCost": { "$ref": "#/$defs/Amount" }, "benefits": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/Benefit" } } } } };
+var schema22 = { "type": "object", "additionalProperties": false, "required": ["deductible", "_org", "copay", "objectId", "objectType"], "properties": { "deductible": { "$ref": "#/$defs/Amount" }, "copay": { "$ref": "#/$defs/Amount" }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "membercostshare" }, "familyDeductible": { "$ref": "#/$defs/Amount" }, "drugDeductible": { "$ref": "#/$defs/Amount" }, "familyDrugDeductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/Amount" }, "otherTiers": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/PlanTier" } } } } };
+function validate15(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -560,10 +847,10 @@ function validate12(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate12.errors = vErrors;
+  validate15.errors = vErrors;
   return errors === 0;
 }
-function validate11(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate14(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -583,7 +870,7 @@ function validate11(data, { instancePath = "", parentData, parentDataProperty, r
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "objectType" }, message: "must have required property '" + "objectType" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema19.properties, key0)) {
+      if (!func3.call(schema22.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deductible", "copay", "_org", "objectId", "objectType", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "otherTiers"] }, message: "must NOT have additional properties" });
       }
     }
@@ -616,7 +903,7 @@ function validate11(data, { instancePath = "", parentData, parentDataProperty, r
         if (data2.length < 2 && func0(data2) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data2)) {
+        if (!pattern7.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -752,8 +1039,8 @@ function validate11(data, { instancePath = "", parentData, parentDataProperty, r
         if (Array.isArray(data13)) {
           const len0 = data13.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate12(data13[i0], { instancePath: instancePath + "/otherTiers/" + i0, parentData: data13, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate12.errors : append(vErrors, validate12.errors);
+            if (!validate15(data13[i0], { instancePath: instancePath + "/otherTiers/" + i0, parentData: data13, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate15.errors : append(vErrors, validate15.errors);
               errors = vErrors.length;
             }
           }
@@ -775,11 +1062,11 @@ function validate11(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate11.errors = vErrors;
+  validate14.errors = vErrors;
   return errors === 0;
 }
-var pattern10 = new RegExp("^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$", "u");
-function validate16(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var pattern12 = new RegExp("^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$", "u");
+function validate19(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -809,7 +1096,7 @@ function validate16(data, { instancePath = "", parentData, parentDataProperty, r
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data0)) {
+        if (!pattern7.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -850,7 +1137,7 @@ function validate16(data, { instancePath = "", parentData, parentDataProperty, r
         if (data3.length < 2 && func0(data3) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern10.test(data3)) {
+        if (!pattern12.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -860,10 +1147,10 @@ function validate16(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate16.errors = vErrors;
+  validate19.errors = vErrors;
   return errors === 0;
 }
-function validate15(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate18(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -888,14 +1175,14 @@ function validate15(data, { instancePath = "", parentData, parentDataProperty, r
       }
     }
     if (data.linkedService !== undefined && func3.call(data, "linkedService")) {
-      if (!validate16(data.linkedService, { instancePath: instancePath + "/linkedService", parentData: data, parentDataProperty: "linkedService", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate16.errors : append(vErrors, validate16.errors);
+      if (!validate19(data.linkedService, { instancePath: instancePath + "/linkedService", parentData: data, parentDataProperty: "linkedService", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate19.errors : append(vErrors, validate19.errors);
         errors = vErrors.length;
       }
     }
     if (data.planserviceCostShares !== undefined && func3.call(data, "planserviceCostShares")) {
-      if (!validate11(data.planserviceCostShares, { instancePath: instancePath + "/planserviceCostShares", parentData: data, parentDataProperty: "planserviceCostShares", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate11.errors : append(vErrors, validate11.errors);
+      if (!validate14(data.planserviceCostShares, { instancePath: instancePath + "/planserviceCostShares", parentData: data, parentDataProperty: "planserviceCostShares", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate14.errors : append(vErrors, validate14.errors);
         errors = vErrors.length;
       }
     }
@@ -908,7 +1195,7 @@ function validate15(data, { instancePath = "", parentData, parentDataProperty, r
         if (data2.length < 2 && func0(data2) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data2)) {
+        if (!pattern7.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -943,15 +1230,15 @@ function validate15(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate15.errors = vErrors;
+  validate18.errors = vErrors;
   return errors === 0;
 }
-var schema56 = { "type": "object", "additionalProperties": false, "required": ["ratingArea"], "properties": { "ratingArea": { "type": "integer", "minimum": 0, "maximum": 9999 }, "counties": { "type": "array", "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "zipCodes": { "type": "object", "maxProperties": 400, "propertyNames": { "$ref": "#/$defs/County" }, "additionalProperties": { "type": "array", "minItems": 1, "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "string", "minLength": 1, "maxLength": 5, "pattern": "^[0-9]{1,5}$" } } } }, "validFrom": { "$ref": "#/$defs/Day" }, "validTo": { "$ref": "#/$defs/Day" }, "prices": { "$ref": "#/$defs/AgePrices" }, "tobaccoPrices": { "$ref": "#/$defs/AgePrices" }, "unknownAges": { "$ref": "#/$defs/AgeBands" }, "unknownTobaccoAges": { "$ref": "#/$defs/AgeBands" }, "lastAge": { "type": "integer", "minimum": 0, "maximum": 99 }, "familyPrices": { "type": "object", "additionalProperties": false, "properties": { "adult": { "$ref": "#/$defs/MonthlyPrice" }, "couple": { "$ref": "#/$defs/MonthlyPrice" }, "adultAndOneChild": { "$ref": "#/$defs/MonthlyPrice" }, "adultAndTwoChildren": { "$ref": "#/$defs/MonthlyPrice" }, "adultAndThreeOrMoreChildren": { "$ref": "#/$defs/MonthlyPrice" }, "coupleAndOneChild": { "$ref": "#/$defs/MonthlyPrice" }, "coupleAndTwoChildren": { "$ref": "#/$defs/MonthlyPrice" }, "coupleAndThreeOrMoreChildren": { "$ref": "#/$defs/MonthlyPrice" } } } } };
-var pattern29 = new RegExp("^[0-9]{5}$", "u");
-var pattern31 = new RegExp("^[0-9]{1,5}$", "u");
-var pattern17 = new RegExp("^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$", "u");
-var pattern34 = new RegExp("^(0|1[5-9]|[2-5][0-9]|6[0-4])$", "u");
-function validate21(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema59 = { "type": "object", "additionalProperties": false, "required": ["ratingArea"], "properties": { "ratingArea": { "type": "integer", "minimum": 0, "maximum": 9999 }, "counties": { "type": "array", "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "zipCodes": { "type": "object", "maxProperties": 400, "propertyNames": { "$ref": "#/$defs/County" }, "additionalProperties": { "type": "array", "minItems": 1, "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "string", "minLength": 1, "maxLength": 5, "pattern": "^[0-9]{1,5}$" } } } }, "validFrom": { "$ref": "#/$defs/Day" }, "validTo": { "$ref": "#/$defs/Day" }, "prices": { "$ref": "#/$defs/AgePrices" }, "tobaccoPrices": { "$ref": "#/$defs/AgePrices" }, "unknownAges": { "$ref": "#/$defs/AgeBands" }, "unknownTobaccoAges": { "$ref": "#/$defs/AgeBands" }, "lastAge": { "type": "integer", "minimum": 0, "maximum": 99 }, "familyPrices": { "type": "object", "additionalProperties": false, "properties": { "adult": { "$ref": "#/$defs/MonthlyPrice" }, "couple": { "$ref": "#/$defs/MonthlyPrice" }, "adultAndOneChild": { "$ref": "#/$defs/MonthlyPrice" }, "adultAndTwoChildren": { "$ref": "#/$defs/MonthlyPrice" }, "adultAndThreeOrMoreChildren": { "$ref": "#/$defs/MonthlyPrice" }, "coupleAndOneChild": { "$ref": "#/$defs/MonthlyPrice" }, "coupleAndTwoChildren": { "$ref": "#/$defs/MonthlyPrice" }, "coupleAndThreeOrMoreChildren": { "$ref": "#/$defs/MonthlyPrice" } } } } };
+var pattern31 = new RegExp("^[0-9]{5}$", "u");
+var pattern33 = new RegExp("^[0-9]{1,5}$", "u");
+var pattern19 = new RegExp("^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$", "u");
+var pattern36 = new RegExp("^(0|1[5-9]|[2-5][0-9]|6[0-4])$", "u");
+function validate24(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -967,7 +1254,7 @@ function validate21(data, { instancePath = "", parentData, parentDataProperty, r
         if (func0(key0) < 1) {
           errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key0 });
         }
-        if (!pattern34.test(key0)) {
+        if (!pattern36.test(key0)) {
           errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^(0|1[5-9]|[2-5][0-9]|6[0-4])$" }, message: 'must match pattern "' + "^(0|1[5-9]|[2-5][0-9]|6[0-4])$" + '"', propertyName: key0 });
         }
       } else {
@@ -994,10 +1281,10 @@ function validate21(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate21.errors = vErrors;
+  validate24.errors = vErrors;
   return errors === 0;
 }
-function validate20(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate23(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -1005,7 +1292,7 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "ratingArea" }, message: "must have required property '" + "ratingArea" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema56.properties, key0)) {
+      if (!func3.call(schema59.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["ratingArea", "counties", "zipCodes", "validFrom", "validTo", "prices", "tobaccoPrices", "unknownAges", "unknownTobaccoAges", "lastAge", "familyPrices"] }, message: "must NOT have additional properties" });
       }
     }
@@ -1055,7 +1342,7 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
               if (data2.length < 10 && func0(data2) < 5) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/counties/" + i0, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
               }
-              if (!pattern29.test(data2)) {
+              if (!pattern31.test(data2)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/counties/" + i0, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
               }
             } else {
@@ -1092,7 +1379,7 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
             if (func0(key1) < 5) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters", propertyName: key1 });
             }
-            if (!pattern29.test(key1)) {
+            if (!pattern31.test(key1)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"', propertyName: key1 });
             }
           } else {
@@ -1135,7 +1422,7 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
                   if (data5.length < 2 && func0(data5) < 1) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + key2.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i1, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                   }
-                  if (!pattern31.test(data5)) {
+                  if (!pattern33.test(data5)) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + key2.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i1, keyword: "pattern", params: { pattern: "^[0-9]{1,5}$" }, message: 'must match pattern "' + "^[0-9]{1,5}$" + '"' });
                   }
                 } else {
@@ -1167,7 +1454,7 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
       let data6 = data.validFrom;
       if (typeof data6 === "string") {
-        if (!pattern17.test(data6)) {
+        if (!pattern19.test(data6)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/validFrom", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -1177,7 +1464,7 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
       let data7 = data.validTo;
       if (typeof data7 === "string") {
-        if (!pattern17.test(data7)) {
+        if (!pattern19.test(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/validTo", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -1185,14 +1472,14 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
       }
     }
     if (data.prices !== undefined && func3.call(data, "prices")) {
-      if (!validate21(data.prices, { instancePath: instancePath + "/prices", parentData: data, parentDataProperty: "prices", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate21.errors : append(vErrors, validate21.errors);
+      if (!validate24(data.prices, { instancePath: instancePath + "/prices", parentData: data, parentDataProperty: "prices", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate24.errors : append(vErrors, validate24.errors);
         errors = vErrors.length;
       }
     }
     if (data.tobaccoPrices !== undefined && func3.call(data, "tobaccoPrices")) {
-      if (!validate21(data.tobaccoPrices, { instancePath: instancePath + "/tobaccoPrices", parentData: data, parentDataProperty: "tobaccoPrices", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate21.errors : append(vErrors, validate21.errors);
+      if (!validate24(data.tobaccoPrices, { instancePath: instancePath + "/tobaccoPrices", parentData: data, parentDataProperty: "tobaccoPrices", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate24.errors : append(vErrors, validate24.errors);
         errors = vErrors.length;
       }
     }
@@ -1433,14 +1720,14 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate20.errors = vErrors;
+  validate23.errors = vErrors;
   return errors === 0;
 }
-var schema76 = { "type": "object", "additionalProperties": false, "required": ["_org", "objectId", "objectType", "name", "covered"], "properties": { "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "benefit" }, "code": { "type": "string", "maxLength": 64, "pattern": "^[a-z0-9][a-z0-9-]*$" }, "name": { "type": "string", "minLength": 1, "maxLength": 1000, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "covered": { "type": "boolean" }, "copay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "per": { "$ref": "#/$defs/Per" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "text": { "$ref": "#/$defs/PriceText" }, "otherTiers": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/BenefitTier" } } }, "limit": { "type": "object", "additionalProperties": false, "required": ["quantity", "unit", "period"], "properties": { "quantity": { "type": "number", "minimum": 0 }, "unit": { "type": "string", "minLength": 1, "maxLength": 64 }, "period": { "type": "string", "minLength": 1, "maxLength": 64 } } }, "freeVisits": { "type": "integer", "minimum": 1, "maximum": 1000 }, "copayVisits": { "type": "integer", "minimum": 1, "maximum": 1000 }, "maxCopayDays": { "type": "integer", "minimum": 1, "maximum": 1000 }, "maxCoinsurance": { "type": "number", "minimum": 0, "maximum": 1e6 }, "isExcludedFromOutOfPocketLimit": { "type": "boolean" }, "exclusions": { "type": "string", "maxLength": 20000 }, "notes": { "type": "string", "maxLength": 20000 } } };
-var schema81 = { "type": "string", "enum": ["visit", "day", "stay", "prescription"] };
-var schema82 = { "type": "string", "enum": ["no", "first", "also"] };
-var pattern37 = new RegExp("^[a-z0-9][a-z0-9-]*$", "u");
-function validate26(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema79 = { "type": "object", "additionalProperties": false, "required": ["_org", "objectId", "objectType", "name", "covered"], "properties": { "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "benefit" }, "code": { "type": "string", "maxLength": 64, "pattern": "^[a-z0-9][a-z0-9-]*$" }, "name": { "type": "string", "minLength": 1, "maxLength": 1000, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "covered": { "type": "boolean" }, "copay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "per": { "$ref": "#/$defs/Per" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "text": { "$ref": "#/$defs/PriceText" }, "otherTiers": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/BenefitTier" } } }, "limit": { "type": "object", "additionalProperties": false, "required": ["quantity", "unit", "period"], "properties": { "quantity": { "type": "number", "minimum": 0 }, "unit": { "type": "string", "minLength": 1, "maxLength": 64 }, "period": { "type": "string", "minLength": 1, "maxLength": 64 } } }, "freeVisits": { "type": "integer", "minimum": 1, "maximum": 1000 }, "copayVisits": { "type": "integer", "minimum": 1, "maximum": 1000 }, "maxCopayDays": { "type": "integer", "minimum": 1, "maximum": 1000 }, "maxCoinsurance": { "type": "number", "minimum": 0, "maximum": 1e6 }, "isExcludedFromOutOfPocketLimit": { "type": "boolean" }, "exclusions": { "type": "string", "maxLength": 20000 }, "notes": { "type": "string", "maxLength": 20000 } } };
+var schema84 = { "type": "string", "enum": ["visit", "day", "stay", "prescription"] };
+var schema85 = { "type": "string", "enum": ["no", "first", "also"] };
+var pattern39 = new RegExp("^[a-z0-9][a-z0-9-]*$", "u");
+function validate29(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -1494,7 +1781,7 @@ function validate26(data, { instancePath = "", parentData, parentDataProperty, r
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/per", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data3 === "visit" || data3 === "day" || data3 === "stay" || data3 === "prescription")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/per", keyword: "enum", params: { allowedValues: schema81.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/per", keyword: "enum", params: { allowedValues: schema84.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
@@ -1503,7 +1790,7 @@ function validate26(data, { instancePath = "", parentData, parentDataProperty, r
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data4 === "no" || data4 === "first" || data4 === "also")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema82.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema85.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.text !== undefined && func3.call(data, "text")) {
@@ -1522,10 +1809,10 @@ function validate26(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate26.errors = vErrors;
+  validate29.errors = vErrors;
   return errors === 0;
 }
-function validate25(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate28(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -1545,7 +1832,7 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "covered" }, message: "must have required property '" + "covered" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema76.properties, key0)) {
+      if (!func3.call(schema79.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_org", "objectId", "objectType", "code", "name", "covered", "copay", "coinsurance", "per", "deductibleApplies", "text", "otherTiers", "limit", "freeVisits", "copayVisits", "maxCopayDays", "maxCoinsurance", "isExcludedFromOutOfPocketLimit", "exclusions", "notes"] }, message: "must NOT have additional properties" });
       }
     }
@@ -1558,7 +1845,7 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data0)) {
+        if (!pattern7.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -1596,7 +1883,7 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         if (data3.length > 64 && func0(data3) > 64) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/code", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
         }
-        if (!pattern37.test(data3)) {
+        if (!pattern39.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/code", keyword: "pattern", params: { pattern: "^[a-z0-9][a-z0-9-]*$" }, message: 'must match pattern "' + "^[a-z0-9][a-z0-9-]*$" + '"' });
         }
       } else {
@@ -1612,7 +1899,7 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         if (data4.length < 2 && func0(data4) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern10.test(data4)) {
+        if (!pattern12.test(data4)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -1653,7 +1940,7 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/per", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data8 === "visit" || data8 === "day" || data8 === "stay" || data8 === "prescription")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/per", keyword: "enum", params: { allowedValues: schema81.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/per", keyword: "enum", params: { allowedValues: schema84.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
@@ -1662,7 +1949,7 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data9 === "no" || data9 === "first" || data9 === "also")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema82.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema85.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.text !== undefined && func3.call(data, "text")) {
@@ -1702,8 +1989,8 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         if (Array.isArray(data11)) {
           const len0 = data11.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate26(data11[i0], { instancePath: instancePath + "/otherTiers/" + i0, parentData: data11, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate26.errors : append(vErrors, validate26.errors);
+            if (!validate29(data11[i0], { instancePath: instancePath + "/otherTiers/" + i0, parentData: data11, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate29.errors : append(vErrors, validate29.errors);
               errors = vErrors.length;
             }
           }
@@ -1862,15 +2149,15 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate25.errors = vErrors;
+  validate28.errors = vErrors;
   return errors === 0;
 }
-var pattern16 = new RegExp("^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$", "u");
-var pattern22 = new RegExp("^[A-Z]{2}$", "u");
-var pattern25 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*$", "u");
-var pattern26 = new RegExp("^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$", "u");
-var pattern28 = new RegExp("^[^\\uD800-\\uDFFF]*$", "u");
-function validate77(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var pattern18 = new RegExp("^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$", "u");
+var pattern24 = new RegExp("^[A-Z]{2}$", "u");
+var pattern27 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*$", "u");
+var pattern28 = new RegExp("^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$", "u");
+var pattern30 = new RegExp("^[^\\uD800-\\uDFFF]*$", "u");
+function validate80(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -1896,13 +2183,13 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "creationDate" }, message: "must have required property '" + "creationDate" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema18.properties, key0)) {
+      if (!func3.call(schema21.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "documents", "attributes", "premiums", "ehbShare", "offeredTo", "birthCost", "diabetesCost", "fractureCost", "benefits"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.planCostShares !== undefined && func3.call(data, "planCostShares")) {
-      if (!validate11(data.planCostShares, { instancePath: instancePath + "/planCostShares", parentData: data, parentDataProperty: "planCostShares", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate11.errors : append(vErrors, validate11.errors);
+      if (!validate14(data.planCostShares, { instancePath: instancePath + "/planCostShares", parentData: data, parentDataProperty: "planCostShares", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate14.errors : append(vErrors, validate14.errors);
         errors = vErrors.length;
       }
     }
@@ -1930,8 +2217,8 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (Array.isArray(data1)) {
           const len0 = data1.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate15(data1[i0], { instancePath: instancePath + "/linkedPlanServices/" + i0, parentData: data1, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate15.errors : append(vErrors, validate15.errors);
+            if (!validate18(data1[i0], { instancePath: instancePath + "/linkedPlanServices/" + i0, parentData: data1, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate18.errors : append(vErrors, validate18.errors);
               errors = vErrors.length;
             }
           }
@@ -1959,7 +2246,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (data3.length < 2 && func0(data3) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data3)) {
+        if (!pattern7.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -2000,7 +2287,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (data6.length < 2 && func0(data6) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data6)) {
+        if (!pattern7.test(data6)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -2014,7 +2301,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
       const _mark0 = errors;
       const _errs23 = errors;
       if (typeof data7 === "string") {
-        if (!pattern16.test(data7)) {
+        if (!pattern18.test(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -2025,7 +2312,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
       const _mark1 = errors;
       const _errs25 = errors;
       if (typeof data7 === "string") {
-        if (!pattern17.test(data7)) {
+        if (!pattern19.test(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -2035,7 +2322,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
       valid7 = valid7 || _valid2;
       const _mark2 = errors;
       if (!valid7) {
-        const _chosen0 = func91(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs22;
         if (vErrors !== null) {
           if (_errs22) {
@@ -2080,7 +2367,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (data8.length < 2 && func0(data8) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planName", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern10.test(data8)) {
+        if (!pattern12.test(data8)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planName", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -2096,7 +2383,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (data9.length < 2 && func0(data9) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern10.test(data9)) {
+        if (!pattern12.test(data9)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -2120,7 +2407,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
       let data11 = data.validFrom;
       if (typeof data11 === "string") {
-        if (!pattern17.test(data11)) {
+        if (!pattern19.test(data11)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/validFrom", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -2130,7 +2417,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
       let data12 = data.validTo;
       if (typeof data12 === "string") {
-        if (!pattern17.test(data12)) {
+        if (!pattern19.test(data12)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/validTo", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -2143,7 +2430,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (data13.length > 2 && func0(data13) > 2) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "maxLength", params: { limit: 2 }, message: "must NOT have more than 2 characters" });
         }
-        if (!pattern22.test(data13)) {
+        if (!pattern24.test(data13)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "pattern", params: { pattern: "^[A-Z]{2}$" }, message: 'must match pattern "' + "^[A-Z]{2}$" + '"' });
         }
       } else {
@@ -2159,7 +2446,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (data14.length < 2 && func0(data14) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data14)) {
+        if (!pattern7.test(data14)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -2175,7 +2462,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (data15.length < 2 && func0(data15) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data15)) {
+        if (!pattern7.test(data15)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -2197,7 +2484,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
             if (func0(key1) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key1 });
             }
-            if (!pattern25.test(key1)) {
+            if (!pattern27.test(key1)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key1 });
             }
           } else {
@@ -2214,7 +2501,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
             if (data17.length > 2048 && func0(data17) > 2048) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "maxLength", params: { limit: 2048 }, message: "must NOT have more than 2048 characters" });
             }
-            if (!pattern26.test(data17)) {
+            if (!pattern28.test(data17)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "pattern", params: { pattern: "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" + '"' });
             }
           } else {
@@ -2240,7 +2527,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
             if (func0(key3) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key3 });
             }
-            if (!pattern25.test(key3)) {
+            if (!pattern27.test(key3)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key3 });
             }
           } else {
@@ -2260,7 +2547,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
             if (data19.length < 2 && func0(data19) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes/" + key4.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
             }
-            if (!pattern28.test(data19)) {
+            if (!pattern30.test(data19)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes/" + key4.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
             }
           } else {
@@ -2295,8 +2582,8 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (Array.isArray(data20)) {
           const len1 = data20.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate20(data20[i1], { instancePath: instancePath + "/premiums/" + i1, parentData: data20, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate20.errors : append(vErrors, validate20.errors);
+            if (!validate23(data20[i1], { instancePath: instancePath + "/premiums/" + i1, parentData: data20, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate23.errors : append(vErrors, validate23.errors);
               errors = vErrors.length;
             }
           }
@@ -2334,7 +2621,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data23 === "adults" || data23 === "children")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "enum", params: { allowedValues: schema18.properties.offeredTo.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "enum", params: { allowedValues: schema21.properties.offeredTo.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
@@ -2391,8 +2678,8 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (Array.isArray(data27)) {
           const len2 = data27.length;
           for (let i2 = 0;i2 < len2; i2++) {
-            if (!validate25(data27[i2], { instancePath: instancePath + "/benefits/" + i2, parentData: data27, parentDataProperty: i2, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate25.errors : append(vErrors, validate25.errors);
+            if (!validate28(data27[i2], { instancePath: instancePath + "/benefits/" + i2, parentData: data27, parentDataProperty: i2, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate28.errors : append(vErrors, validate28.errors);
               errors = vErrors.length;
             }
           }
@@ -2414,10 +2701,10 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate77.errors = vErrors;
+  validate80.errors = vErrors;
   return errors === 0;
 }
-function validate369(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate415(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -2440,7 +2727,7 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "plan" }, message: "must have required property '" + "plan" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema747.properties, key0)) {
+      if (!func3.call(schema797.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["position", "revision", "operation", "objectId", "_org", "actor", "statedByClient", "at", "etag", "plan"] }, message: "must NOT have additional properties" });
       }
     }
@@ -2474,7 +2761,7 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data2 === "create" || data2 === "replace" || data2 === "patch" || data2 === "delete" || data2 === "touch")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema747.properties.operation.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema797.properties.operation.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -2502,7 +2789,7 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
         if (data4.length < 2 && func0(data4) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data4)) {
+        if (!pattern7.test(data4)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -2515,31 +2802,15 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.statedByClient !== undefined && func3.call(data, "statedByClient")) {
-      let data6 = data.statedByClient;
-      if (data6 && typeof data6 == "object" && !Array.isArray(data6)) {
-        for (const key1 of Object.keys(data6)) {
-          if (!(key1 === "onBehalfOf" || key1 === "reason")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["onBehalfOf", "reason"] }, message: "must NOT have additional properties" });
-          }
-        }
-        if (data6.onBehalfOf !== undefined && func3.call(data6, "onBehalfOf")) {
-          if (typeof data6.onBehalfOf !== "string") {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient/onBehalfOf", keyword: "type", params: { type: "string" }, message: "must be string" });
-          }
-        }
-        if (data6.reason !== undefined && func3.call(data6, "reason")) {
-          if (typeof data6.reason !== "string") {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
-          }
-        }
-      } else {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient", keyword: "type", params: { type: "object" }, message: "must be object" });
+      if (!validate327(data.statedByClient, { instancePath: instancePath + "/statedByClient", parentData: data, parentDataProperty: "statedByClient", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate327.errors : append(vErrors, validate327.errors);
+        errors = vErrors.length;
       }
     }
     if (data.at !== undefined && func3.call(data, "at")) {
-      let data9 = data.at;
-      if (typeof data9 === "string") {
-        if (!formats4.validate(data9)) {
+      let data7 = data.at;
+      if (typeof data7 === "string") {
+        if (!formats4.validate(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/at", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
         }
       } else {
@@ -2547,9 +2818,9 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.etag !== undefined && func3.call(data, "etag")) {
-      let data10 = data.etag;
-      if (typeof data10 === "string") {
-        if (!pattern3.test(data10)) {
+      let data8 = data.etag;
+      if (typeof data8 === "string") {
+        if (!pattern5.test(data8)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/etag", keyword: "pattern", params: { pattern: '^"[A-Za-z0-9._~-]{1,64}"$' }, message: 'must match pattern "' + '^"[A-Za-z0-9._~-]{1,64}"$' + '"' });
         }
       } else {
@@ -2557,31 +2828,31 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.plan !== undefined && func3.call(data, "plan")) {
-      let data11 = data.plan;
-      const _errs32 = errors;
-      let valid8 = false;
+      let data9 = data.plan;
+      const _errs25 = errors;
+      let valid6 = false;
       const _mark0 = errors;
-      const _errs33 = errors;
-      if (!validate77(data11, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate77.errors : append(vErrors, validate77.errors);
+      const _errs26 = errors;
+      if (!validate80(data9, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate80.errors : append(vErrors, validate80.errors);
         errors = vErrors.length;
       }
-      var _valid0 = _errs33 === errors;
-      valid8 = valid8 || _valid0;
+      var _valid0 = _errs26 === errors;
+      valid6 = valid6 || _valid0;
       const _mark1 = errors;
-      const _errs34 = errors;
-      if (data11 !== null) {
+      const _errs27 = errors;
+      if (data9 !== null) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/plan", keyword: "type", params: { type: "null" }, message: "must be null" });
       }
-      var _valid1 = _errs34 === errors;
-      valid8 = valid8 || _valid1;
+      var _valid1 = _errs27 === errors;
+      valid6 = valid6 || _valid1;
       const _mark2 = errors;
-      if (!valid8) {
-        const _chosen0 = func91(data11, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
-        errors = _errs32;
+      if (!valid6) {
+        const _chosen0 = func92(data9, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
+        errors = _errs25;
         if (vErrors !== null) {
-          if (_errs32) {
-            vErrors.length = _errs32;
+          if (_errs25) {
+            vErrors.length = _errs25;
           } else {
             vErrors = null;
           }
@@ -2593,10 +2864,10 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
           errors = vErrors.length;
         }
       } else {
-        errors = _errs32;
+        errors = _errs25;
         if (vErrors !== null) {
-          if (_errs32) {
-            vErrors.length = _errs32;
+          if (_errs25) {
+            vErrors.length = _errs25;
           } else {
             vErrors = null;
           }
@@ -2606,10 +2877,10 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate369.errors = vErrors;
+  validate415.errors = vErrors;
   return errors === 0;
 }
-function validate1144(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1198(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -2645,8 +2916,8 @@ function validate1144(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate369(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate369.errors : append(vErrors, validate369.errors);
+            if (!validate415(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate415.errors : append(vErrors, validate415.errors);
               errors = vErrors.length;
             }
           }
@@ -2668,21 +2939,21 @@ function validate1144(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1144.errors = vErrors;
+  validate1198.errors = vErrors;
   return errors === 0;
 }
-function validate1143(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1197(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1144(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1144.errors : append(vErrors, validate1144.errors);
+  if (!validate1198(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1198.errors : append(vErrors, validate1198.errors);
     errors = vErrors.length;
   }
-  validate1143.errors = vErrors;
+  validate1197.errors = vErrors;
   return errors === 0;
 }
-var checkChangesLimit = validate1105;
-function validate1105(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkChangesLimit = validate1153;
+function validate1153(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -2696,11 +2967,11 @@ function validate1105(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1105.errors = vErrors;
+  validate1153.errors = vErrors;
   return errors === 0;
 }
-var checkCounty = validate1147;
-function validate1147(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCounty = validate1201;
+function validate1201(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -2710,27 +2981,27 @@ function validate1147(data, { instancePath = "", parentData, parentDataProperty,
     if (data.length < 10 && func0(data) < 5) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
     }
-    if (!pattern29.test(data)) {
+    if (!pattern31.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1147.errors = vErrors;
+  validate1201.errors = vErrors;
   return errors === 0;
 }
-var checkCreatePlanQueryIsDryRun = validate1106;
-function validate1106(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCreatePlanQueryIsDryRun = validate1154;
+function validate1154(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
   }
-  validate1106.errors = vErrors;
+  validate1154.errors = vErrors;
   return errors === 0;
 }
-var checkCreateQuote200CacheControl = validate1107;
-function validate1107(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCreateQuote200CacheControl = validate1155;
+function validate1155(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -2739,29 +3010,29 @@ function validate1107(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "no-store") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "no-store" }, message: "must be equal to constant" });
   }
-  validate1107.errors = vErrors;
+  validate1155.errors = vErrors;
   return errors === 0;
 }
-var checkDay = validate1148;
-function validate1148(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDay = validate1202;
+function validate1202(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern17.test(data)) {
+    if (!pattern19.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1148.errors = vErrors;
+  validate1202.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetter = validate1149;
-var schema728 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "message": { "$ref": "#/$defs/DeadMessage" } } };
-var schema712 = { "type": "string", "enum": ["search", "history"] };
-var schema733 = { "type": "object", "additionalProperties": false, "required": ["headers", "encoding", "content"], "properties": { "messageId": { "type": "string" }, "contentType": { "type": "string" }, "headers": { "type": "object", "additionalProperties": true }, "encoding": { "type": "string", "enum": ["utf-8", "base64"] }, "content": { "type": "string" } } };
-var pattern100 = new RegExp("^[0-9a-f]{32}$", "u");
-function validate1150(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetter = validate1203;
+var schema778 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "message": { "$ref": "#/$defs/DeadMessage" } } };
+var schema762 = { "type": "string", "enum": ["search", "history"] };
+var schema783 = { "type": "object", "additionalProperties": false, "required": ["headers", "encoding", "content"], "properties": { "messageId": { "type": "string" }, "contentType": { "type": "string" }, "headers": { "type": "object", "additionalProperties": true }, "encoding": { "type": "string", "enum": ["utf-8", "base64"] }, "content": { "type": "string" } } };
+var pattern108 = new RegExp("^[0-9a-f]{32}$", "u");
+function validate1204(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -2793,14 +3064,14 @@ function validate1150(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "message" }, message: "must have required property '" + "message" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema728.properties, key0)) {
+      if (!func3.call(schema778.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision", "message"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.deadLetterId !== undefined && func3.call(data, "deadLetterId")) {
       let data0 = data.deadLetterId;
       if (typeof data0 === "string") {
-        if (!pattern100.test(data0)) {
+        if (!pattern108.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetterId", keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' });
         }
       } else {
@@ -2813,7 +3084,7 @@ function validate1150(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "search" || data1 === "history")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema712.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema762.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -2868,7 +3139,7 @@ function validate1150(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema728.properties.state.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema778.properties.state.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -2940,7 +3211,7 @@ function validate1150(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/message/encoding", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data14 === "utf-8" || data14 === "base64")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/message/encoding", keyword: "enum", params: { allowedValues: schema733.properties.encoding.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/message/encoding", keyword: "enum", params: { allowedValues: schema783.properties.encoding.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data10.content !== undefined && func3.call(data10, "content")) {
@@ -2955,36 +3226,36 @@ function validate1150(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1150.errors = vErrors;
+  validate1204.errors = vErrors;
   return errors === 0;
 }
-function validate1149(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1203(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1150(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1150.errors : append(vErrors, validate1150.errors);
+  if (!validate1204(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1204.errors : append(vErrors, validate1204.errors);
     errors = vErrors.length;
   }
-  validate1149.errors = vErrors;
+  validate1203.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterId = validate1152;
-function validate1152(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterId = validate1206;
+function validate1206(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern100.test(data)) {
+    if (!pattern108.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1152.errors = vErrors;
+  validate1206.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterPage = validate1153;
-var schema715 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" } } };
-function validate348(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterPage = validate1207;
+var schema765 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" } } };
+function validate394(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3013,14 +3284,14 @@ function validate348(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "state" }, message: "must have required property '" + "state" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema715.properties, key0)) {
+      if (!func3.call(schema765.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.deadLetterId !== undefined && func3.call(data, "deadLetterId")) {
       let data0 = data.deadLetterId;
       if (typeof data0 === "string") {
-        if (!pattern100.test(data0)) {
+        if (!pattern108.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetterId", keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' });
         }
       } else {
@@ -3033,7 +3304,7 @@ function validate348(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "search" || data1 === "history")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema712.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema762.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -3088,7 +3359,7 @@ function validate348(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema715.properties.state.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema765.properties.state.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -3124,10 +3395,10 @@ function validate348(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate348.errors = vErrors;
+  validate394.errors = vErrors;
   return errors === 0;
 }
-function validate1154(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1208(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3163,8 +3434,8 @@ function validate1154(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate348(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate348.errors : append(vErrors, validate348.errors);
+            if (!validate394(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate394.errors : append(vErrors, validate394.errors);
               errors = vErrors.length;
             }
           }
@@ -3191,21 +3462,21 @@ function validate1154(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1154.errors = vErrors;
+  validate1208.errors = vErrors;
   return errors === 0;
 }
-function validate1153(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1207(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1154(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1154.errors : append(vErrors, validate1154.errors);
+  if (!validate1208(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1208.errors : append(vErrors, validate1208.errors);
     errors = vErrors.length;
   }
-  validate1153.errors = vErrors;
+  validate1207.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterSummary = validate1157;
-function validate1158(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterSummary = validate1211;
+function validate1212(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3234,14 +3505,14 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "state" }, message: "must have required property '" + "state" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema715.properties, key0)) {
+      if (!func3.call(schema765.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.deadLetterId !== undefined && func3.call(data, "deadLetterId")) {
       let data0 = data.deadLetterId;
       if (typeof data0 === "string") {
-        if (!pattern100.test(data0)) {
+        if (!pattern108.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetterId", keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' });
         }
       } else {
@@ -3254,7 +3525,7 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "search" || data1 === "history")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema712.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema762.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -3309,7 +3580,7 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema715.properties.state.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema765.properties.state.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -3345,21 +3616,21 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1158.errors = vErrors;
+  validate1212.errors = vErrors;
   return errors === 0;
 }
-function validate1157(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1211(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1158(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1158.errors : append(vErrors, validate1158.errors);
+  if (!validate1212(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1212.errors : append(vErrors, validate1212.errors);
     errors = vErrors.length;
   }
-  validate1157.errors = vErrors;
+  validate1211.errors = vErrors;
   return errors === 0;
 }
-var checkDifference = validate1160;
-function validate314(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDifference = validate1214;
+function validate360(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3407,10 +3678,10 @@ function validate314(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate314.errors = vErrors;
+  validate360.errors = vErrors;
   return errors === 0;
 }
-function validate1161(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1215(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3432,14 +3703,14 @@ function validate1161(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.from !== undefined && func3.call(data, "from")) {
-      if (!validate314(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate314.errors : append(vErrors, validate314.errors);
+      if (!validate360(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate360.errors : append(vErrors, validate360.errors);
         errors = vErrors.length;
       }
     }
     if (data.to !== undefined && func3.call(data, "to")) {
-      if (!validate314(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate314.errors : append(vErrors, validate314.errors);
+      if (!validate360(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate360.errors : append(vErrors, validate360.errors);
         errors = vErrors.length;
       }
     }
@@ -3509,23 +3780,23 @@ function validate1161(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1161.errors = vErrors;
+  validate1215.errors = vErrors;
   return errors === 0;
 }
-function validate1160(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1214(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1161(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1161.errors : append(vErrors, validate1161.errors);
+  if (!validate1215(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1215.errors : append(vErrors, validate1215.errors);
     errors = vErrors.length;
   }
-  validate1160.errors = vErrors;
+  validate1214.errors = vErrors;
   return errors === 0;
 }
-var checkDrugLists = validate1165;
-var pattern114 = new RegExp("^[0-9]{5}[A-Z]{2}[0-9]{7}$", "u");
+var checkDrugLists = validate1219;
+var pattern123 = new RegExp("^[0-9]{5}[A-Z]{2}[0-9]{7}$", "u");
 var formats24 = require_formats().fullFormats.int32;
-function validate1166(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1220(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3549,7 +3820,7 @@ function validate1166(data, { instancePath = "", parentData, parentDataProperty,
     if (data.date !== undefined && func3.call(data, "date")) {
       let data0 = data.date;
       if (typeof data0 === "string") {
-        if (!pattern17.test(data0)) {
+        if (!pattern19.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/date", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -3692,7 +3963,7 @@ function validate1166(data, { instancePath = "", parentData, parentDataProperty,
                         if (data9.length < 2 && func0(data9) < 1) {
                           errors = (vErrors ??= []).push({ instancePath: instancePath + "/terms/" + i1 + "/tiers/" + i2, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                         }
-                        if (!pattern5.test(data9)) {
+                        if (!pattern7.test(data9)) {
                           errors = (vErrors ??= []).push({ instancePath: instancePath + "/terms/" + i1 + "/tiers/" + i2, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
                         }
                       } else {
@@ -3817,7 +4088,7 @@ function validate1166(data, { instancePath = "", parentData, parentDataProperty,
                         if (data16.length < 28 && func0(data16) < 14) {
                           errors = (vErrors ??= []).push({ instancePath: instancePath + "/lists/" + i3 + "/planIds/" + i4, keyword: "minLength", params: { limit: 14 }, message: "must NOT have fewer than 14 characters" });
                         }
-                        if (!pattern114.test(data16)) {
+                        if (!pattern123.test(data16)) {
                           errors = (vErrors ??= []).push({ instancePath: instancePath + "/lists/" + i3 + "/planIds/" + i4, keyword: "pattern", params: { pattern: "^[0-9]{5}[A-Z]{2}[0-9]{7}$" }, message: 'must match pattern "' + "^[0-9]{5}[A-Z]{2}[0-9]{7}$" + '"' });
                         }
                       } else {
@@ -3919,22 +4190,22 @@ function validate1166(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1166.errors = vErrors;
+  validate1220.errors = vErrors;
   return errors === 0;
 }
-function validate1165(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1219(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1166(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1166.errors : append(vErrors, validate1166.errors);
+  if (!validate1220(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1220.errors : append(vErrors, validate1220.errors);
     errors = vErrors.length;
   }
-  validate1165.errors = vErrors;
+  validate1219.errors = vErrors;
   return errors === 0;
 }
-var checkDrugNames = validate1168;
-var pattern118 = new RegExp("^[1-9][0-9]*$", "u");
-function validate1169(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDrugNames = validate1222;
+var pattern127 = new RegExp("^[1-9][0-9]*$", "u");
+function validate1223(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3992,7 +4263,7 @@ function validate1169(data, { instancePath = "", parentData, parentDataProperty,
                   if (data2.length < 2 && func0(data2) < 1) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/name", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                   }
-                  if (!pattern5.test(data2)) {
+                  if (!pattern7.test(data2)) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/name", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
                   }
                 } else {
@@ -4008,7 +4279,7 @@ function validate1169(data, { instancePath = "", parentData, parentDataProperty,
                   if (data3.length < 2 && func0(data3) < 1) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/genericName", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                   }
-                  if (!pattern5.test(data3)) {
+                  if (!pattern7.test(data3)) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/genericName", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
                   }
                 } else {
@@ -4024,7 +4295,7 @@ function validate1169(data, { instancePath = "", parentData, parentDataProperty,
                   if (data4.length < 2 && func0(data4) < 1) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/synonym", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                   }
-                  if (!pattern5.test(data4)) {
+                  if (!pattern7.test(data4)) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/synonym", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
                   }
                 } else {
@@ -4074,7 +4345,7 @@ function validate1169(data, { instancePath = "", parentData, parentDataProperty,
                             if (data7.length < 2 && func0(data7) < 1) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/rxcui", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                             }
-                            if (!pattern118.test(data7)) {
+                            if (!pattern127.test(data7)) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/rxcui", keyword: "pattern", params: { pattern: "^[1-9][0-9]*$" }, message: 'must match pattern "' + "^[1-9][0-9]*$" + '"' });
                             }
                           } else {
@@ -4090,7 +4361,7 @@ function validate1169(data, { instancePath = "", parentData, parentDataProperty,
                             if (data8.length < 2 && func0(data8) < 1) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/strength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                             }
-                            if (!pattern5.test(data8)) {
+                            if (!pattern7.test(data8)) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/strength", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
                             }
                           } else {
@@ -4106,7 +4377,7 @@ function validate1169(data, { instancePath = "", parentData, parentDataProperty,
                             if (data9.length < 2 && func0(data9) < 1) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/genericRxcui", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                             }
-                            if (!pattern118.test(data9)) {
+                            if (!pattern127.test(data9)) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/genericRxcui", keyword: "pattern", params: { pattern: "^[1-9][0-9]*$" }, message: 'must match pattern "' + "^[1-9][0-9]*$" + '"' });
                             }
                           } else {
@@ -4122,7 +4393,7 @@ function validate1169(data, { instancePath = "", parentData, parentDataProperty,
                             if (data10.length < 2 && func0(data10) < 1) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/medicine", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                             }
-                            if (!pattern118.test(data10)) {
+                            if (!pattern127.test(data10)) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/medicine", keyword: "pattern", params: { pattern: "^[1-9][0-9]*$" }, message: 'must match pattern "' + "^[1-9][0-9]*$" + '"' });
                             }
                           } else {
@@ -4183,53 +4454,53 @@ function validate1169(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1169.errors = vErrors;
+  validate1223.errors = vErrors;
   return errors === 0;
 }
-function validate1168(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1222(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1169(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1169.errors : append(vErrors, validate1169.errors);
+  if (!validate1223(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1223.errors : append(vErrors, validate1223.errors);
     errors = vErrors.length;
   }
-  validate1168.errors = vErrors;
+  validate1222.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTag = validate1171;
-function validate1171(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkEntityTag = validate1225;
+function validate1225(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern3.test(data)) {
+    if (!pattern5.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: '^"[A-Za-z0-9._~-]{1,64}"$' }, message: 'must match pattern "' + '^"[A-Za-z0-9._~-]{1,64}"$' + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1171.errors = vErrors;
+  validate1225.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTags = validate1172;
-var pattern4 = new RegExp('^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$', "u");
-function validate1172(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkEntityTags = validate1226;
+var pattern6 = new RegExp('^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$', "u");
+function validate1226(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
     if (data.length > 4096 && func0(data) > 4096) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "maxLength", params: { limit: 4096 }, message: "must NOT have more than 4096 characters" });
     }
-    if (!pattern4.test(data)) {
+    if (!pattern6.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$' }, message: 'must match pattern "' + '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$' + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1172.errors = vErrors;
+  validate1226.errors = vErrors;
   return errors === 0;
 }
-var checkFindPlacesQueryLimit = validate1108;
-function validate1108(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkFindPlacesQueryLimit = validate1156;
+function validate1156(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -4243,12 +4514,12 @@ function validate1108(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1108.errors = vErrors;
+  validate1156.errors = vErrors;
   return errors === 0;
 }
-var checkFindings = validate1173;
-var schema669 = { "type": "object", "additionalProperties": false, "required": ["code", "severity", "objectIds", "text"], "properties": { "code": { "type": "string" }, "severity": { "type": "string", "enum": ["illegal", "unusual"] }, "objectIds": { "type": "array", "maxItems": 7, "if": { "minItems": 8 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "limit": { "type": "string" }, "service": { "type": "string" }, "ratingArea": { "type": "integer", "format": "int32" }, "text": { "type": "string" } } };
-function validate321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkFindings = validate1227;
+var schema719 = { "type": "object", "additionalProperties": false, "required": ["code", "severity", "objectIds", "text"], "properties": { "code": { "type": "string" }, "severity": { "type": "string", "enum": ["illegal", "unusual"] }, "objectIds": { "type": "array", "maxItems": 7, "if": { "minItems": 8 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "limit": { "type": "string" }, "service": { "type": "string" }, "ratingArea": { "type": "integer", "format": "int32" }, "text": { "type": "string" } } };
+function validate367(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4280,7 +4551,7 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/severity", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "illegal" || data1 === "unusual")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/severity", keyword: "enum", params: { allowedValues: schema669.properties.severity.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/severity", keyword: "enum", params: { allowedValues: schema719.properties.severity.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectIds !== undefined && func3.call(data, "objectIds")) {
@@ -4366,10 +4637,10 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate321.errors = vErrors;
+  validate367.errors = vErrors;
   return errors === 0;
 }
-function validate1174(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1228(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4414,8 +4685,8 @@ function validate1174(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate314(data0[i0], { instancePath: instancePath + "/variants/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate314.errors : append(vErrors, validate314.errors);
+            if (!validate360(data0[i0], { instancePath: instancePath + "/variants/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate360.errors : append(vErrors, validate360.errors);
               errors = vErrors.length;
             }
           }
@@ -4463,8 +4734,8 @@ function validate1174(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data3)) {
           const len1 = data3.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate321(data3[i1], { instancePath: instancePath + "/findings/" + i1, parentData: data3, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+            if (!validate367(data3[i1], { instancePath: instancePath + "/findings/" + i1, parentData: data3, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate367.errors : append(vErrors, validate367.errors);
               errors = vErrors.length;
             }
           }
@@ -4491,21 +4762,21 @@ function validate1174(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1174.errors = vErrors;
+  validate1228.errors = vErrors;
   return errors === 0;
 }
-function validate1173(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1227(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1174(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1174.errors : append(vErrors, validate1174.errors);
+  if (!validate1228(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1228.errors : append(vErrors, validate1228.errors);
     errors = vErrors.length;
   }
-  validate1173.errors = vErrors;
+  validate1227.errors = vErrors;
   return errors === 0;
 }
-var checkGetDrugNames200ContentEncoding = validate1109;
-function validate1109(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNames200ContentEncoding = validate1157;
+function validate1157(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -4514,11 +4785,11 @@ function validate1109(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "gzip") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "gzip" }, message: "must be equal to constant" });
   }
-  validate1109.errors = vErrors;
+  validate1157.errors = vErrors;
   return errors === 0;
 }
-var checkGetDrugNamesHeaderAcceptEncoding = validate1110;
-function validate1110(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNamesHeaderAcceptEncoding = validate1158;
+function validate1158(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4528,11 +4799,29 @@ function validate1110(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1110.errors = vErrors;
+  validate1158.errors = vErrors;
   return errors === 0;
 }
-var checkGetMarketPathPlanYear = validate1111;
-function validate1111(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetManifestQueryLimit = validate1159;
+function validate1159(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "integer" }, message: "must be integer" });
+  }
+  if (typeof data == "number" && isFinite(data)) {
+    if (data > 1000 || isNaN(data)) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "maximum", params: { comparison: "<=", limit: 1000 }, message: "must be <= 1000" });
+    }
+    if (data < 1 || isNaN(data)) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
+    }
+  }
+  validate1159.errors = vErrors;
+  return errors === 0;
+}
+var checkGetMarketPathPlanYear = validate1160;
+function validate1160(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -4546,11 +4835,11 @@ function validate1111(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1900 }, message: "must be >= 1900" });
     }
   }
-  validate1111.errors = vErrors;
+  validate1160.errors = vErrors;
   return errors === 0;
 }
-var checkGetPlanQueryAsOf = validate1112;
-function validate1112(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetPlanQueryAsOf = validate1161;
+function validate1161(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4560,13 +4849,13 @@ function validate1112(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1112.errors = vErrors;
+  validate1161.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuote = validate1178;
-var schema549 = { "type": "object", "additionalProperties": false, "required": ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "employees": { "type": "array", "items": { "type": "object", "additionalProperties": false, "properties": { "error": { "$ref": "#/$defs/Note" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "lowestSilver": { "$ref": "#/$defs/Dollars" }, "plan": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" } } }, "allowance": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "affordableCost": { "$ref": "#/$defs/Dollars" }, "isAffordable": { "type": "boolean" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" } } } }, "failedTotal": { "type": "integer", "format": "int32" }, "affordableTotal": { "type": "integer", "format": "int32" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/GroupQuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
-var schema263 = { "type": "object", "additionalProperties": false, "required": ["landscape"], "properties": { "publisher": { "$ref": "#/$defs/Label" }, "date": { "$ref": "#/$defs/Day" }, "landscape": { "type": "string", "enum": ["agrees", "differs", "unchecked"] }, "isEdited": { "type": "boolean" } } };
-function validate133(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGroupQuote = validate1232;
+var schema573 = { "type": "object", "additionalProperties": false, "required": ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "employees": { "type": "array", "items": { "type": "object", "additionalProperties": false, "properties": { "error": { "$ref": "#/$defs/Note" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "lowestSilver": { "$ref": "#/$defs/Dollars" }, "plan": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" } } }, "allowance": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "affordableCost": { "$ref": "#/$defs/Dollars" }, "isAffordable": { "type": "boolean" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" } } } }, "failedTotal": { "type": "integer", "format": "int32" }, "affordableTotal": { "type": "integer", "format": "int32" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/GroupQuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
+var schema287 = { "type": "object", "additionalProperties": false, "required": ["landscape"], "properties": { "publisher": { "$ref": "#/$defs/Label" }, "date": { "$ref": "#/$defs/Day" }, "landscape": { "type": "string", "enum": ["agrees", "differs", "unchecked"] }, "isEdited": { "type": "boolean" } } };
+function validate157(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4587,7 +4876,7 @@ function validate133(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/publisher", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data0)) {
+        if (!pattern7.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/publisher", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -4597,7 +4886,7 @@ function validate133(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.date !== undefined && func3.call(data, "date")) {
       let data1 = data.date;
       if (typeof data1 === "string") {
-        if (!pattern17.test(data1)) {
+        if (!pattern19.test(data1)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/date", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -4610,7 +4899,7 @@ function validate133(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/landscape", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data2 === "agrees" || data2 === "differs" || data2 === "unchecked")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/landscape", keyword: "enum", params: { allowedValues: schema263.properties.landscape.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/landscape", keyword: "enum", params: { allowedValues: schema287.properties.landscape.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.isEdited !== undefined && func3.call(data, "isEdited")) {
@@ -4621,11 +4910,11 @@ function validate133(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate133.errors = vErrors;
+  validate157.errors = vErrors;
   return errors === 0;
 }
-var schema293 = { "type": "object", "additionalProperties": { "type": ["string", "number"] } };
-function validate149(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema317 = { "type": "object", "additionalProperties": { "type": ["string", "number"] } };
+function validate173(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4656,7 +4945,7 @@ function validate149(data, { instancePath = "", parentData, parentDataProperty, 
         for (const key1 of Object.keys(data2)) {
           let data3 = data2[key1];
           if (typeof data3 !== "string" && !(typeof data3 == "number" && isFinite(data3))) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/values/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema293.additionalProperties.type }, message: "must be string,number" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/values/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema317.additionalProperties.type }, message: "must be string,number" });
           }
         }
       } else {
@@ -4666,12 +4955,12 @@ function validate149(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate149.errors = vErrors;
+  validate173.errors = vErrors;
   return errors === 0;
 }
-var schema558 = { "type": "object", "additionalProperties": false, "required": ["objectId", "planType", "premium", "employerCost", "employeeCost"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "employerCost": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "deductible": { "$ref": "#/$defs/Dollars" }, "familyDeductible": { "$ref": "#/$defs/Dollars" }, "drugDeductible": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "isHsaEligible": { "type": "boolean" }, "documents": { "$ref": "#/$defs/Documents" }, "services": { "$ref": "#/$defs/QuotedServices" }, "shares": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["employee", "premium", "employerCost", "employeeCost"], "properties": { "employee": { "type": "integer", "format": "int32" }, "premium": { "$ref": "#/$defs/Dollars" }, "employerCost": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" } } } } } };
-var schema424 = { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["service"], "properties": { "service": { "type": "string" }, "covered": { "type": "boolean" }, "copay": { "$ref": "#/$defs/Dollars" }, "coinsurance": { "type": "number" }, "per": { "$ref": "#/$defs/Per" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "text": { "type": "string" }, "limit": { "type": "object", "additionalProperties": false, "required": ["quantity", "unit", "period"], "properties": { "quantity": { "type": "number" }, "unit": { "type": "string" }, "period": { "type": "string" } } }, "freeVisits": { "type": "integer", "format": "int32" }, "copayVisits": { "type": "integer", "format": "int32" }, "maxCopayDays": { "type": "integer", "format": "int32" }, "maxCoinsurance": { "$ref": "#/$defs/Dollars" }, "isExcludedFromOutOfPocketLimit": { "type": "boolean" } } } };
-function validate205(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema582 = { "type": "object", "additionalProperties": false, "required": ["objectId", "planType", "premium", "employerCost", "employeeCost"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "employerCost": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "deductible": { "$ref": "#/$defs/Dollars" }, "familyDeductible": { "$ref": "#/$defs/Dollars" }, "drugDeductible": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "isHsaEligible": { "type": "boolean" }, "documents": { "$ref": "#/$defs/Documents" }, "services": { "$ref": "#/$defs/QuotedServices" }, "shares": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["employee", "premium", "employerCost", "employeeCost"], "properties": { "employee": { "type": "integer", "format": "int32" }, "premium": { "$ref": "#/$defs/Dollars" }, "employerCost": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" } } } } } };
+var schema448 = { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["service"], "properties": { "service": { "type": "string" }, "covered": { "type": "boolean" }, "copay": { "$ref": "#/$defs/Dollars" }, "coinsurance": { "type": "number" }, "per": { "$ref": "#/$defs/Per" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "text": { "type": "string" }, "limit": { "type": "object", "additionalProperties": false, "required": ["quantity", "unit", "period"], "properties": { "quantity": { "type": "number" }, "unit": { "type": "string" }, "period": { "type": "string" } } }, "freeVisits": { "type": "integer", "format": "int32" }, "copayVisits": { "type": "integer", "format": "int32" }, "maxCopayDays": { "type": "integer", "format": "int32" }, "maxCoinsurance": { "$ref": "#/$defs/Dollars" }, "isExcludedFromOutOfPocketLimit": { "type": "boolean" } } } };
+function validate229(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (Array.isArray(data)) {
@@ -4683,7 +4972,7 @@ function validate205(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "required", params: { missingProperty: "service" }, message: "must have required property '" + "service" + "'" });
         }
         for (const key0 of Object.keys(data0)) {
-          if (!func3.call(schema424.items.properties, key0)) {
+          if (!func3.call(schema448.items.properties, key0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["service", "covered", "copay", "coinsurance", "per", "deductibleApplies", "text", "limit", "freeVisits", "copayVisits", "maxCopayDays", "maxCoinsurance", "isExcludedFromOutOfPocketLimit"] }, message: "must NOT have additional properties" });
           }
         }
@@ -4719,7 +5008,7 @@ function validate205(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/per", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data5 === "visit" || data5 === "day" || data5 === "stay" || data5 === "prescription")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/per", keyword: "enum", params: { allowedValues: schema81.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/per", keyword: "enum", params: { allowedValues: schema84.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data0.deductibleApplies !== undefined && func3.call(data0, "deductibleApplies")) {
@@ -4728,7 +5017,7 @@ function validate205(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/deductibleApplies", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data6 === "no" || data6 === "first" || data6 === "also")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema82.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema85.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data0.text !== undefined && func3.call(data0, "text")) {
@@ -4828,10 +5117,10 @@ function validate205(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate205.errors = vErrors;
+  validate229.errors = vErrors;
   return errors === 0;
 }
-function validate270(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate294(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4851,7 +5140,7 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "employeeCost" }, message: "must have required property '" + "employeeCost" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema558.properties, key0)) {
+      if (!func3.call(schema582.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "premium", "employerCost", "employeeCost", "deductible", "familyDeductible", "drugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "isHsaEligible", "documents", "services", "shares"] }, message: "must NOT have additional properties" });
       }
     }
@@ -4980,7 +5269,7 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
             if (func0(key1) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key1 });
             }
-            if (!pattern25.test(key1)) {
+            if (!pattern27.test(key1)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key1 });
             }
           } else {
@@ -4997,7 +5286,7 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
             if (data15.length > 2048 && func0(data15) > 2048) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "maxLength", params: { limit: 2048 }, message: "must NOT have more than 2048 characters" });
             }
-            if (!pattern26.test(data15)) {
+            if (!pattern28.test(data15)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "pattern", params: { pattern: "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" + '"' });
             }
           } else {
@@ -5009,8 +5298,8 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.services !== undefined && func3.call(data, "services")) {
-      if (!validate205(data.services, { instancePath: instancePath + "/services", parentData: data, parentDataProperty: "services", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate205.errors : append(vErrors, validate205.errors);
+      if (!validate229(data.services, { instancePath: instancePath + "/services", parentData: data, parentDataProperty: "services", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate229.errors : append(vErrors, validate229.errors);
         errors = vErrors.length;
       }
     }
@@ -5090,10 +5379,10 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate270.errors = vErrors;
+  validate294.errors = vErrors;
   return errors === 0;
 }
-function validate1179(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1233(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5116,7 +5405,7 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "disclaimer" }, message: "must have required property '" + "disclaimer" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema549.properties, key0)) {
+      if (!func3.call(schema573.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["kind", "planYear", "source", "employees", "failedTotal", "affordableTotal", "minimumAllowance", "county", "countyName", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"] }, message: "must NOT have additional properties" });
       }
     }
@@ -5126,7 +5415,7 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "small-group" || data0 === "ichra")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "enum", params: { allowedValues: schema549.properties.kind.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "enum", params: { allowedValues: schema573.properties.kind.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
@@ -5141,8 +5430,8 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.source !== undefined && func3.call(data, "source")) {
-      if (!validate133(data.source, { instancePath: instancePath + "/source", parentData: data, parentDataProperty: "source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate133.errors : append(vErrors, validate133.errors);
+      if (!validate157(data.source, { instancePath: instancePath + "/source", parentData: data, parentDataProperty: "source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate157.errors : append(vErrors, validate157.errors);
         errors = vErrors.length;
       }
     }
@@ -5154,13 +5443,13 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
           let data4 = data3[i0];
           if (data4 && typeof data4 == "object" && !Array.isArray(data4)) {
             for (const key1 of Object.keys(data4)) {
-              if (!func3.call(schema549.properties.employees.items.properties, key1)) {
+              if (!func3.call(schema573.properties.employees.items.properties, key1)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0, keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["error", "county", "countyName", "lowestSilver", "plan", "allowance", "employeeCost", "affordableCost", "isAffordable", "minimumAllowance"] }, message: "must NOT have additional properties" });
               }
             }
             if (data4.error !== undefined && func3.call(data4, "error")) {
-              if (!validate149(data4.error, { instancePath: instancePath + "/employees/" + i0 + "/error", parentData: data4, parentDataProperty: "error", rootData, dynamicAnchors })) {
-                vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
+              if (!validate173(data4.error, { instancePath: instancePath + "/employees/" + i0 + "/error", parentData: data4, parentDataProperty: "error", rootData, dynamicAnchors })) {
+                vErrors = vErrors === null ? validate173.errors : append(vErrors, validate173.errors);
                 errors = vErrors.length;
               }
             }
@@ -5173,7 +5462,7 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
                 if (data6.length < 10 && func0(data6) < 5) {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0 + "/county", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
                 }
-                if (!pattern29.test(data6)) {
+                if (!pattern31.test(data6)) {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0 + "/county", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
                 }
               } else {
@@ -5319,7 +5608,7 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
         if (data21.length < 10 && func0(data21) < 5) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
         }
-        if (!pattern29.test(data21)) {
+        if (!pattern31.test(data21)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
         }
       } else {
@@ -5336,8 +5625,8 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data23)) {
         const len1 = data23.length;
         for (let i1 = 0;i1 < len1; i1++) {
-          if (!validate270(data23[i1], { instancePath: instancePath + "/items/" + i1, parentData: data23, parentDataProperty: i1, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate270.errors : append(vErrors, validate270.errors);
+          if (!validate294(data23[i1], { instancePath: instancePath + "/items/" + i1, parentData: data23, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate294.errors : append(vErrors, validate294.errors);
             errors = vErrors.length;
           }
         }
@@ -5414,7 +5703,7 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/leftOut/" + i2 + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
                 }
                 if (!(data31 === "needs-zip-code" || data31 === "unknown-rate" || data31 === "no-family-tier" || data31 === "missing-variant" || data31 === "not-for-everyone")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/leftOut/" + i2 + "/reason", keyword: "enum", params: { allowedValues: schema549.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/leftOut/" + i2 + "/reason", keyword: "enum", params: { allowedValues: schema573.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" });
                 }
               }
             } else {
@@ -5452,8 +5741,8 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data33)) {
         const len3 = data33.length;
         for (let i3 = 0;i3 < len3; i3++) {
-          if (!validate149(data33[i3], { instancePath: instancePath + "/assumptions/" + i3, parentData: data33, parentDataProperty: i3, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
+          if (!validate173(data33[i3], { instancePath: instancePath + "/assumptions/" + i3, parentData: data33, parentDataProperty: i3, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate173.errors : append(vErrors, validate173.errors);
             errors = vErrors.length;
           }
         }
@@ -5469,23 +5758,23 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1179.errors = vErrors;
+  validate1233.errors = vErrors;
   return errors === 0;
 }
-function validate1178(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1232(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1179(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1179.errors : append(vErrors, validate1179.errors);
+  if (!validate1233(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1233.errors : append(vErrors, validate1233.errors);
     errors = vErrors.length;
   }
-  validate1178.errors = vErrors;
+  validate1232.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuoteRequest = validate1185;
-var schema534 = { "type": "object", "additionalProperties": false, "required": ["kind", "employees"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "org": { "$ref": "#/$defs/Org" }, "employees": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/GroupEmployee" } } }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "contribution": { "type": "object", "additionalProperties": false, "properties": { "employee": { "$ref": "#/$defs/Contribution" }, "dependents": { "$ref": "#/$defs/Contribution" } } }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 1000 }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "include": { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["shares"] } } }, "allowance": { "$ref": "#/$defs/MonthlyPrice" } } };
-var schema537 = { "type": "object", "additionalProperties": false, "properties": { "people": { "type": "array", "maxItems": 50, "if": { "minItems": 51 }, "else": { "items": { "type": "object", "additionalProperties": false, "properties": { "age": { "type": "number" }, "usesTobacco": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] } } } } }, "county": { "type": "string", "maxLength": 64 }, "zipCode": { "type": "string", "maxLength": 64 }, "income": { "type": "number" }, "allowance": { "type": "number" } } };
-function validate257(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGroupQuoteRequest = validate1239;
+var schema558 = { "type": "object", "additionalProperties": false, "required": ["kind", "employees"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "org": { "$ref": "#/$defs/Org" }, "employees": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/GroupEmployee" } } }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "contribution": { "type": "object", "additionalProperties": false, "properties": { "employee": { "$ref": "#/$defs/Contribution" }, "dependents": { "$ref": "#/$defs/Contribution" } } }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 1000 }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "include": { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["shares"] } } }, "allowance": { "$ref": "#/$defs/MonthlyPrice" } } };
+var schema561 = { "type": "object", "additionalProperties": false, "properties": { "people": { "type": "array", "maxItems": 50, "if": { "minItems": 51 }, "else": { "items": { "type": "object", "additionalProperties": false, "properties": { "age": { "type": "number" }, "usesTobacco": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] } } } } }, "county": { "type": "string", "maxLength": 64 }, "zipCode": { "type": "string", "maxLength": 64 }, "income": { "type": "number" }, "allowance": { "type": "number" } } };
+function validate281(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5523,16 +5812,16 @@ function validate257(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate257.errors = vErrors;
+  validate281.errors = vErrors;
   return errors === 0;
 }
-var schema324 = { "type": "object", "additionalProperties": false, "properties": { "metalLevel": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/Words" } } }, "planType": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/Words" } } }, "issuer": { "type": "array", "maxItems": 50, "if": { "minItems": 51 }, "else": { "items": { "$ref": "#/$defs/Words" } } }, "objectId": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "deductibleMax": { "$ref": "#/$defs/Dollars" }, "netPremiumMax": { "$ref": "#/$defs/Dollars" }, "isHsaEligible": { "type": "boolean" }, "isStandardized": { "type": "boolean" }, "hasChildDental": { "type": "boolean" }, "hasAdultDental": { "type": "boolean" }, "coversDrugs": { "type": "boolean" } } };
-function validate166(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema348 = { "type": "object", "additionalProperties": false, "properties": { "metalLevel": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/Words" } } }, "planType": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/Words" } } }, "issuer": { "type": "array", "maxItems": 50, "if": { "minItems": 51 }, "else": { "items": { "$ref": "#/$defs/Words" } } }, "objectId": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "deductibleMax": { "$ref": "#/$defs/Dollars" }, "netPremiumMax": { "$ref": "#/$defs/Dollars" }, "isHsaEligible": { "type": "boolean" }, "isStandardized": { "type": "boolean" }, "hasChildDental": { "type": "boolean" }, "hasAdultDental": { "type": "boolean" }, "coversDrugs": { "type": "boolean" } } };
+function validate190(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema324.properties, key0)) {
+      if (!func3.call(schema348.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["metalLevel", "planType", "issuer", "objectId", "deductibleMax", "netPremiumMax", "isHsaEligible", "isStandardized", "hasChildDental", "hasAdultDental", "coversDrugs"] }, message: "must NOT have additional properties" });
       }
     }
@@ -5568,7 +5857,7 @@ function validate166(data, { instancePath = "", parentData, parentDataProperty, 
               if (data1.length < 2 && func0(data1) < 1) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel/" + i0, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
               }
-              if (!pattern5.test(data1)) {
+              if (!pattern7.test(data1)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel/" + i0, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
               }
             } else {
@@ -5622,7 +5911,7 @@ function validate166(data, { instancePath = "", parentData, parentDataProperty, 
               if (data3.length < 2 && func0(data3) < 1) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType/" + i1, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
               }
-              if (!pattern5.test(data3)) {
+              if (!pattern7.test(data3)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType/" + i1, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
               }
             } else {
@@ -5676,7 +5965,7 @@ function validate166(data, { instancePath = "", parentData, parentDataProperty, 
               if (data5.length < 2 && func0(data5) < 1) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer/" + i2, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
               }
-              if (!pattern5.test(data5)) {
+              if (!pattern7.test(data5)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer/" + i2, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
               }
             } else {
@@ -5800,10 +6089,10 @@ function validate166(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate166.errors = vErrors;
+  validate190.errors = vErrors;
   return errors === 0;
 }
-function validate1186(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1240(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5814,7 +6103,7 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "employees" }, message: "must have required property '" + "employees" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema534.properties, key0)) {
+      if (!func3.call(schema558.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["kind", "planYear", "effectiveDate", "org", "employees", "county", "zipCode", "contribution", "exchange", "filter", "offset", "limit", "services", "include", "allowance"] }, message: "must NOT have additional properties" });
       }
     }
@@ -5824,7 +6113,7 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "small-group" || data0 === "ichra")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "enum", params: { allowedValues: schema534.properties.kind.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "enum", params: { allowedValues: schema558.properties.kind.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
@@ -5844,7 +6133,7 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
     if (data.effectiveDate !== undefined && func3.call(data, "effectiveDate")) {
       let data2 = data.effectiveDate;
       if (typeof data2 === "string") {
-        if (!pattern17.test(data2)) {
+        if (!pattern19.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/effectiveDate", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -5860,7 +6149,7 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
         if (data3.length < 2 && func0(data3) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data3)) {
+        if (!pattern7.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -5946,7 +6235,7 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
                             errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", keyword: "type", params: { type: "string" }, message: "must be string" });
                           }
                           if (!(data10 === "self" || data10 === "spouse" || data10 === "dependent")) {
-                            errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", keyword: "enum", params: { allowedValues: schema537.properties.people.else.items.properties.relationship.enum }, message: "must be equal to one of the allowed values" });
+                            errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", keyword: "enum", params: { allowedValues: schema561.properties.people.else.items.properties.relationship.enum }, message: "must be equal to one of the allowed values" });
                           }
                         }
                       } else {
@@ -6031,7 +6320,7 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
         if (data15.length < 10 && func0(data15) < 5) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
         }
-        if (!pattern29.test(data15)) {
+        if (!pattern31.test(data15)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
         }
       } else {
@@ -6047,7 +6336,7 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
         if (data16.length < 10 && func0(data16) < 5) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCode", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
         }
-        if (!pattern29.test(data16)) {
+        if (!pattern31.test(data16)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCode", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
         }
       } else {
@@ -6063,14 +6352,14 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
           }
         }
         if (data17.employee !== undefined && func3.call(data17, "employee")) {
-          if (!validate257(data17.employee, { instancePath: instancePath + "/contribution/employee", parentData: data17, parentDataProperty: "employee", rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate257.errors : append(vErrors, validate257.errors);
+          if (!validate281(data17.employee, { instancePath: instancePath + "/contribution/employee", parentData: data17, parentDataProperty: "employee", rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate281.errors : append(vErrors, validate281.errors);
             errors = vErrors.length;
           }
         }
         if (data17.dependents !== undefined && func3.call(data17, "dependents")) {
-          if (!validate257(data17.dependents, { instancePath: instancePath + "/contribution/dependents", parentData: data17, parentDataProperty: "dependents", rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate257.errors : append(vErrors, validate257.errors);
+          if (!validate281(data17.dependents, { instancePath: instancePath + "/contribution/dependents", parentData: data17, parentDataProperty: "dependents", rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate281.errors : append(vErrors, validate281.errors);
             errors = vErrors.length;
           }
         }
@@ -6084,12 +6373,12 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/exchange", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data20 === "on" || data20 === "off" || data20 === "any")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/exchange", keyword: "enum", params: { allowedValues: schema534.properties.exchange.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/exchange", keyword: "enum", params: { allowedValues: schema558.properties.exchange.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate166(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate166.errors : append(vErrors, validate166.errors);
+      if (!validate190(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate190.errors : append(vErrors, validate190.errors);
         errors = vErrors.length;
       }
     }
@@ -6150,7 +6439,7 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
               if (data25.length > 64 && func0(data25) > 64) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/services/" + i2, keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
               }
-              if (!pattern37.test(data25)) {
+              if (!pattern39.test(data25)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/services/" + i2, keyword: "pattern", params: { pattern: "^[a-z0-9][a-z0-9-]*$" }, message: 'must match pattern "' + "^[a-z0-9][a-z0-9-]*$" + '"' });
               }
             } else {
@@ -6201,7 +6490,7 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/include/" + i3, keyword: "type", params: { type: "string" }, message: "must be string" });
             }
             if (!(data27 === "shares")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/include/" + i3, keyword: "enum", params: { allowedValues: schema534.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/include/" + i3, keyword: "enum", params: { allowedValues: schema558.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" });
             }
           }
         }
@@ -6235,22 +6524,22 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1186.errors = vErrors;
+  validate1240.errors = vErrors;
   return errors === 0;
 }
-function validate1185(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1239(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1186(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1186.errors : append(vErrors, validate1186.errors);
+  if (!validate1240(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1240.errors : append(vErrors, validate1240.errors);
     errors = vErrors.length;
   }
-  validate1185.errors = vErrors;
+  validate1239.errors = vErrors;
   return errors === 0;
 }
-var checkHeaderText = validate1191;
+var checkHeaderText = validate1245;
 var pattern2 = new RegExp("^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$", "u");
-function validate1191(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1245(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -6263,11 +6552,11 @@ function validate1191(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1191.errors = vErrors;
+  validate1245.errors = vErrors;
   return errors === 0;
 }
-var checkHealth = validate1192;
-function validate1192(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkHealth = validate1246;
+function validate1246(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6291,11 +6580,11 @@ function validate1192(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1192.errors = vErrors;
+  validate1246.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyKey = validate1113;
-function validate1113(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyKey = validate1162;
+function validate1162(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -6308,11 +6597,11 @@ function validate1113(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1113.errors = vErrors;
+  validate1162.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyReplayed = validate1114;
-function validate1114(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyReplayed = validate1163;
+function validate1163(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
@@ -6321,26 +6610,26 @@ function validate1114(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== true) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: true }, message: "must be equal to constant" });
   }
-  validate1114.errors = vErrors;
+  validate1163.errors = vErrors;
   return errors === 0;
 }
-var checkImportPlansQueryExisting = validate1115;
-var schema1202 = { "type": "string", "enum": ["keep", "replace"] };
-function validate1115(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkImportPlansQueryExisting = validate1164;
+var schema1251 = { "type": "string", "enum": ["keep", "replace"] };
+function validate1164(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "keep" || data === "replace")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1202.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1251.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1115.errors = vErrors;
+  validate1164.errors = vErrors;
   return errors === 0;
 }
-var checkIndexing = validate1193;
-var schema250 = { "type": "object", "additionalProperties": false, "required": ["objectId", "committed", "searchable", "state"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "committed": { "type": "integer", "minimum": 1 }, "searchable": { "type": "integer", "minimum": 0 }, "state": { "type": "string", "enum": ["pending", "searchable", "failed"] }, "reason": { "type": "string" }, "timeline": { "$ref": "#/$defs/Timeline" }, "traceId": { "type": "string", "pattern": "^[0-9a-f]{32}$" } } };
-function validate1194(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIndexing = validate1247;
+var schema273 = { "type": "object", "additionalProperties": false, "required": ["objectId", "committed", "searchable", "state"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "committed": { "type": "integer", "minimum": 1 }, "searchable": { "type": "integer", "minimum": 0 }, "state": { "type": "string", "enum": ["pending", "searchable", "failed"] }, "reason": { "type": "string" }, "timeline": { "$ref": "#/$defs/Timeline" }, "traceId": { "type": "string", "pattern": "^[0-9a-f]{32}$" } } };
+function validate1248(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6405,7 +6694,7 @@ function validate1194(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data3 === "pending" || data3 === "searchable" || data3 === "failed")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema250.properties.state.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema273.properties.state.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -6478,7 +6767,7 @@ function validate1194(data, { instancePath = "", parentData, parentDataProperty,
     if (data.traceId !== undefined && func3.call(data, "traceId")) {
       let data11 = data.traceId;
       if (typeof data11 === "string") {
-        if (!pattern100.test(data11)) {
+        if (!pattern108.test(data11)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/traceId", keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' });
         }
       } else {
@@ -6488,37 +6777,37 @@ function validate1194(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1194.errors = vErrors;
+  validate1248.errors = vErrors;
   return errors === 0;
 }
-function validate1193(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1247(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1194(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1194.errors : append(vErrors, validate1194.errors);
+  if (!validate1248(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1248.errors : append(vErrors, validate1248.errors);
     errors = vErrors.length;
   }
-  validate1193.errors = vErrors;
+  validate1247.errors = vErrors;
   return errors === 0;
 }
-var checkIndexingState = validate1116;
-var schema1203 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
-function validate1116(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIndexingState = validate1165;
+var schema1252 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
+function validate1165(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "pending" || data === "searchable" || data === "failed")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1203.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1252.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1116.errors = vErrors;
+  validate1165.errors = vErrors;
   return errors === 0;
 }
-var checkJsonPatch = validate1196;
-var schema209 = { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "anyOf": [{ "title": "add, replace or test", "type": "object", "required": ["op", "path", "value"], "properties": { "op": { "type": "string", "enum": ["add", "replace", "test"] }, "path": { "$ref": "#/$defs/JsonPointer" }, "value": {} } }, { "title": "remove", "type": "object", "required": ["op", "path"], "properties": { "op": { "type": "string", "const": "remove" }, "path": { "$ref": "#/$defs/JsonPointer" } } }, { "title": "move or copy", "type": "object", "required": ["op", "from", "path"], "properties": { "op": { "type": "string", "enum": ["move", "copy"] }, "from": { "$ref": "#/$defs/JsonPointer" }, "path": { "$ref": "#/$defs/JsonPointer" } } }] } } };
-var pattern83 = new RegExp("^(?:/(?:[^~/]|~[01])*)*$", "u");
-function validate1197(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkJsonPatch = validate1250;
+var schema212 = { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "anyOf": [{ "title": "add, replace or test", "type": "object", "required": ["op", "path", "value"], "properties": { "op": { "type": "string", "enum": ["add", "replace", "test"] }, "path": { "$ref": "#/$defs/JsonPointer" }, "value": {} } }, { "title": "remove", "type": "object", "required": ["op", "path"], "properties": { "op": { "type": "string", "const": "remove" }, "path": { "$ref": "#/$defs/JsonPointer" } } }, { "title": "move or copy", "type": "object", "required": ["op", "from", "path"], "properties": { "op": { "type": "string", "enum": ["move", "copy"] }, "from": { "$ref": "#/$defs/JsonPointer" }, "path": { "$ref": "#/$defs/JsonPointer" } } }] } } };
+var pattern85 = new RegExp("^(?:/(?:[^~/]|~[01])*)*$", "u");
+function validate1251(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -6564,7 +6853,7 @@ function validate1197(data, { instancePath = "", parentData, parentDataProperty,
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/op", keyword: "type", params: { type: "string" }, message: "must be string" });
             }
             if (!(data1 === "add" || data1 === "replace" || data1 === "test")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/op", keyword: "enum", params: { allowedValues: schema209.else.items.anyOf[0].properties.op.enum }, message: "must be equal to one of the allowed values" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/op", keyword: "enum", params: { allowedValues: schema212.else.items.anyOf[0].properties.op.enum }, message: "must be equal to one of the allowed values" });
             }
           }
           if (data0.path !== undefined && func3.call(data0, "path")) {
@@ -6573,7 +6862,7 @@ function validate1197(data, { instancePath = "", parentData, parentDataProperty,
               if (data2.length > 4096 && func0(data2) > 4096) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/path", keyword: "maxLength", params: { limit: 4096 }, message: "must NOT have more than 4096 characters" });
               }
-              if (!pattern83.test(data2)) {
+              if (!pattern85.test(data2)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/path", keyword: "pattern", params: { pattern: "^(?:/(?:[^~/]|~[01])*)*$" }, message: 'must match pattern "' + "^(?:/(?:[^~/]|~[01])*)*$" + '"' });
               }
             } else {
@@ -6609,7 +6898,7 @@ function validate1197(data, { instancePath = "", parentData, parentDataProperty,
               if (data4.length > 4096 && func0(data4) > 4096) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/path", keyword: "maxLength", params: { limit: 4096 }, message: "must NOT have more than 4096 characters" });
               }
-              if (!pattern83.test(data4)) {
+              if (!pattern85.test(data4)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/path", keyword: "pattern", params: { pattern: "^(?:/(?:[^~/]|~[01])*)*$" }, message: 'must match pattern "' + "^(?:/(?:[^~/]|~[01])*)*$" + '"' });
               }
             } else {
@@ -6639,7 +6928,7 @@ function validate1197(data, { instancePath = "", parentData, parentDataProperty,
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/op", keyword: "type", params: { type: "string" }, message: "must be string" });
             }
             if (!(data5 === "move" || data5 === "copy")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/op", keyword: "enum", params: { allowedValues: schema209.else.items.anyOf[2].properties.op.enum }, message: "must be equal to one of the allowed values" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/op", keyword: "enum", params: { allowedValues: schema212.else.items.anyOf[2].properties.op.enum }, message: "must be equal to one of the allowed values" });
             }
           }
           if (data0.from !== undefined && func3.call(data0, "from")) {
@@ -6648,7 +6937,7 @@ function validate1197(data, { instancePath = "", parentData, parentDataProperty,
               if (data6.length > 4096 && func0(data6) > 4096) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/from", keyword: "maxLength", params: { limit: 4096 }, message: "must NOT have more than 4096 characters" });
               }
-              if (!pattern83.test(data6)) {
+              if (!pattern85.test(data6)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/from", keyword: "pattern", params: { pattern: "^(?:/(?:[^~/]|~[01])*)*$" }, message: 'must match pattern "' + "^(?:/(?:[^~/]|~[01])*)*$" + '"' });
               }
             } else {
@@ -6661,7 +6950,7 @@ function validate1197(data, { instancePath = "", parentData, parentDataProperty,
               if (data7.length > 4096 && func0(data7) > 4096) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/path", keyword: "maxLength", params: { limit: 4096 }, message: "must NOT have more than 4096 characters" });
               }
-              if (!pattern83.test(data7)) {
+              if (!pattern85.test(data7)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/path", keyword: "pattern", params: { pattern: "^(?:/(?:[^~/]|~[01])*)*$" }, message: 'must match pattern "' + "^(?:/(?:[^~/]|~[01])*)*$" + '"' });
               }
             } else {
@@ -6675,7 +6964,7 @@ function validate1197(data, { instancePath = "", parentData, parentDataProperty,
         valid3 = valid3 || _valid3;
         const _mark3 = errors;
         if (!valid3) {
-          const _chosen0 = func91(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2, _mark3]);
+          const _chosen0 = func92(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2, _mark3]);
           errors = _errs5;
           if (vErrors !== null) {
             if (_errs5) {
@@ -6715,21 +7004,21 @@ function validate1197(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1197.errors = vErrors;
+  validate1251.errors = vErrors;
   return errors === 0;
 }
-function validate1196(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1250(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1197(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1197.errors : append(vErrors, validate1197.errors);
+  if (!validate1251(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1251.errors : append(vErrors, validate1251.errors);
     errors = vErrors.length;
   }
-  validate1196.errors = vErrors;
+  validate1250.errors = vErrors;
   return errors === 0;
 }
-var checkLimit = validate1117;
-function validate1117(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkLimit = validate1166;
+function validate1166(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -6743,11 +7032,11 @@ function validate1117(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1117.errors = vErrors;
+  validate1166.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAge = validate1118;
-function validate1118(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAge = validate1167;
+function validate1167(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -6799,12 +7088,12 @@ function validate1118(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1118.errors = vErrors;
+  validate1167.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAttribute = validate1119;
-var pattern294 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
-function validate1119(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAttribute = validate1168;
+var pattern308 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
+function validate1168(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -6837,7 +7126,7 @@ function validate1119(data, { instancePath = "", parentData, parentDataProperty,
           if (data0.length < 6 && func0(data0) < 3) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "minLength", params: { limit: 3 }, message: "must NOT have fewer than 3 characters" });
           }
-          if (!pattern294.test(data0)) {
+          if (!pattern308.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" + '"' });
           }
         } else {
@@ -6858,12 +7147,12 @@ function validate1119(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1119.errors = vErrors;
+  validate1168.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryFacets = validate1120;
-var schema1207 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
-function validate1120(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryFacets = validate1169;
+var schema1256 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
+function validate1169(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -6893,7 +7182,7 @@ function validate1120(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "planYear" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "issuer" || data0 === "planType")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1207.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1256.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -6910,12 +7199,12 @@ function validate1120(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1120.errors = vErrors;
+  validate1169.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryInclude = validate1121;
-var schema1208 = { "type": "array", "maxItems": 2, "if": { "minItems": 3 }, "else": { "items": { "type": "string", "enum": ["plan", "total"] } } };
-function validate1121(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryInclude = validate1170;
+var schema1257 = { "type": "array", "maxItems": 2, "if": { "minItems": 3 }, "else": { "items": { "type": "string", "enum": ["plan", "total"] } } };
+function validate1170(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -6945,7 +7234,7 @@ function validate1121(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "plan" || data0 === "total")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1208.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1257.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -6962,11 +7251,11 @@ function validate1121(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1121.errors = vErrors;
+  validate1170.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMarket = validate1122;
-function validate1122(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMarket = validate1171;
+function validate1171(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -6999,7 +7288,7 @@ function validate1122(data, { instancePath = "", parentData, parentDataProperty,
           if (data0.length < 2 && func0(data0) < 1) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
           }
-          if (!pattern5.test(data0)) {
+          if (!pattern7.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
           }
         } else {
@@ -7020,11 +7309,11 @@ function validate1122(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1122.errors = vErrors;
+  validate1171.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMetalLevel = validate1123;
-function validate1123(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMetalLevel = validate1172;
+function validate1172(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7057,7 +7346,7 @@ function validate1123(data, { instancePath = "", parentData, parentDataProperty,
           if (data0.length < 2 && func0(data0) < 1) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
           }
-          if (!pattern5.test(data0)) {
+          if (!pattern7.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
           }
         } else {
@@ -7078,11 +7367,11 @@ function validate1123(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1123.errors = vErrors;
+  validate1172.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryObjectId = validate1124;
-function validate1124(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryObjectId = validate1173;
+function validate1173(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7136,11 +7425,11 @@ function validate1124(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1124.errors = vErrors;
+  validate1173.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanType = validate1125;
-function validate1125(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanType = validate1174;
+function validate1174(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7153,11 +7442,11 @@ function validate1125(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1125.errors = vErrors;
+  validate1174.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanYear = validate1126;
-function validate1126(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanYear = validate1175;
+function validate1175(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7209,25 +7498,25 @@ function validate1126(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1126.errors = vErrors;
+  validate1175.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQuerySort = validate1127;
-var schema1217 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
-function validate1127(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQuerySort = validate1176;
+var schema1266 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
+function validate1176(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "objectId" || data === "planType" || data === "-planType" || data === "creationDate" || data === "-creationDate" || data === "planName" || data === "-planName" || data === "deductible" || data === "-deductible" || data === "outOfPocketLimit" || data === "-outOfPocketLimit" || data === "serviceCopay" || data === "-serviceCopay" || data === "premium" || data === "yearWithoutCare" || data === "yearWithDiabetes" || data === "yearAtMost")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1217.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1266.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1127.errors = vErrors;
+  validate1176.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryState = validate1128;
-function validate1128(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryState = validate1177;
+function validate1177(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7275,25 +7564,25 @@ function validate1128(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1128.errors = vErrors;
+  validate1177.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryVariant = validate1129;
-var schema1219 = { "type": "string", "enum": ["standard"] };
-function validate1129(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryVariant = validate1178;
+var schema1268 = { "type": "string", "enum": ["standard"] };
+function validate1178(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "standard")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1219.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1268.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1129.errors = vErrors;
+  validate1178.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryZipCode = validate1130;
-function validate1130(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryZipCode = validate1179;
+function validate1179(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7303,17 +7592,17 @@ function validate1130(data, { instancePath = "", parentData, parentDataProperty,
     if (data.length < 10 && func0(data) < 5) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
     }
-    if (!pattern29.test(data)) {
+    if (!pattern31.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1130.errors = vErrors;
+  validate1179.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryAge = validate1131;
-function validate1131(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryAge = validate1180;
+function validate1180(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7327,39 +7616,39 @@ function validate1131(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
     }
   }
-  validate1131.errors = vErrors;
+  validate1180.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryExchange = validate1132;
-var schema1222 = { "type": "string", "enum": ["on", "any"] };
-function validate1132(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryExchange = validate1181;
+var schema1271 = { "type": "string", "enum": ["on", "any"] };
+function validate1181(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "on" || data === "any")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1222.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1271.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1132.errors = vErrors;
+  validate1181.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryMarket = validate1133;
-var schema1223 = { "type": "string", "enum": ["individual", "small-group"] };
-function validate1133(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryMarket = validate1182;
+var schema1272 = { "type": "string", "enum": ["individual", "small-group"] };
+function validate1182(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "individual" || data === "small-group")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1223.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1272.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1133.errors = vErrors;
+  validate1182.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryQuarter = validate1134;
-function validate1134(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryQuarter = validate1183;
+function validate1183(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7373,11 +7662,11 @@ function validate1134(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1134.errors = vErrors;
+  validate1183.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryWhatIfPercent = validate1135;
-function validate1135(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryWhatIfPercent = validate1184;
+function validate1184(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -7390,12 +7679,12 @@ function validate1135(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate1135.errors = vErrors;
+  validate1184.errors = vErrors;
   return errors === 0;
 }
-var checkLocation = validate1136;
+var checkLocation = validate1185;
 var formats2 = /^(?:[a-z][a-z0-9+\-.]*:)?(?:\/?\/(?:(?:[a-z0-9\-._~!$&'()*+,;=:]|%[0-9a-f]{2})*@)?(?:\[(?:(?:(?:(?:[0-9a-f]{1,4}:){6}|::(?:[0-9a-f]{1,4}:){5}|(?:[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){4}|(?:(?:[0-9a-f]{1,4}:){0,1}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){3}|(?:(?:[0-9a-f]{1,4}:){0,2}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){2}|(?:(?:[0-9a-f]{1,4}:){0,3}[0-9a-f]{1,4})?::[0-9a-f]{1,4}:|(?:(?:[0-9a-f]{1,4}:){0,4}[0-9a-f]{1,4})?::)(?:[0-9a-f]{1,4}:[0-9a-f]{1,4}|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?))|(?:(?:[0-9a-f]{1,4}:){0,5}[0-9a-f]{1,4})?::[0-9a-f]{1,4}|(?:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4})?::)|[Vv][0-9a-f]+\.[a-z0-9\-._~!$&'()*+,;=:]+)\]|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?)|(?:[a-z0-9\-._~!$&'"()*+,;=]|%[0-9a-f]{2})*)(?::\d*)?(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*|\/(?:(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?|(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?(?:\?(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?(?:#(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?$/i;
-function validate1136(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1185(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7405,18 +7694,138 @@ function validate1136(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1136.errors = vErrors;
+  validate1185.errors = vErrors;
   return errors === 0;
 }
-var checkMarketDeclaration = validate1199;
-var schema258 = { "type": "object", "additionalProperties": false, "properties": { "benchmarkPlans": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["kind", "objectIds"], "properties": { "kind": { "type": "string", "enum": ["silver", "dental"] }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "objectIds": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } } } } } }, "zipCodes": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["zipCode", "counties"], "properties": { "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } } } } } }, "crosswalk": { "type": "array", "maxItems": 20000, "if": { "minItems": 20001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["from"], "properties": { "from": { "type": "string", "minLength": 1, "maxLength": 64 }, "to": { "type": "string", "minLength": 1, "maxLength": 64 }, "ageOffTo": { "type": "string", "minLength": 1, "maxLength": 64 }, "reason": { "type": "integer", "minimum": 0, "maximum": 99 }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "zipCodes": { "type": "array", "minItems": 1, "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" } } } } } } }, "sources": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["source"], "properties": { "source": { "$ref": "#/$defs/PlanSource" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "fingerprints": { "type": "array", "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "type": "integer", "minimum": 0, "maximum": 4294967295 } } } } } } } } };
-function validate1200(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkManifest = validate1253;
+function validate1254(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.items === undefined || !func3.call(data, "items")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "items" || key0 === "cursor")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["items", "cursor"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.items !== undefined && func3.call(data, "items")) {
+      let data0 = data.items;
+      const _errs4 = errors;
+      let valid1 = true;
+      const _errs5 = errors;
+      if (Array.isArray(data0)) {
+        if (data0.length < 1001) {
+          errors = (vErrors ??= []).push({});
+        }
+      }
+      var _valid0 = _errs5 === errors;
+      errors = _errs4;
+      if (vErrors !== null) {
+        if (_errs4) {
+          vErrors.length = _errs4;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs6 = errors;
+        if (Array.isArray(data0)) {
+          const len0 = data0.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            let data1 = data0[i0];
+            if (data1 && typeof data1 == "object" && !Array.isArray(data1)) {
+              if (data1.objectId === undefined || !func3.call(data1, "objectId")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0, keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" });
+              }
+              if (data1.revision === undefined || !func3.call(data1, "revision")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0, keyword: "required", params: { missingProperty: "revision" }, message: "must have required property '" + "revision" + "'" });
+              }
+              for (const key1 of Object.keys(data1)) {
+                if (!(key1 === "objectId" || key1 === "revision")) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0, keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["objectId", "revision"] }, message: "must NOT have additional properties" });
+                }
+              }
+              if (data1.objectId !== undefined && func3.call(data1, "objectId")) {
+                let data2 = data1.objectId;
+                if (typeof data2 === "string") {
+                  if (data2.length > 128 && func0(data2) > 128) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/objectId", keyword: "maxLength", params: { limit: 128 }, message: "must NOT have more than 128 characters" });
+                  }
+                  if (data2.length < 2 && func0(data2) < 1) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/objectId", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+                  }
+                  if (!pattern0.test(data2)) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/objectId", keyword: "pattern", params: { pattern: "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" }, message: 'must match pattern "' + "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" + '"' });
+                  }
+                } else {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/objectId", keyword: "type", params: { type: "string" }, message: "must be string" });
+                }
+              }
+              if (data1.revision !== undefined && func3.call(data1, "revision")) {
+                let data3 = data1.revision;
+                if (!(typeof data3 == "number" && (!(data3 % 1) && !isNaN(data3)) && isFinite(data3))) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/revision", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+                }
+                if (typeof data3 == "number" && isFinite(data3)) {
+                  if (data3 > 9007199254740991 || isNaN(data3)) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/revision", keyword: "maximum", params: { comparison: "<=", limit: 9007199254740991 }, message: "must be <= 9007199254740991" });
+                  }
+                  if (data3 < 1 || isNaN(data3)) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/revision", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
+                  }
+                }
+              }
+            } else {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0, keyword: "type", params: { type: "object" }, message: "must be object" });
+            }
+          }
+        }
+        var _valid0 = _errs6 === errors;
+        valid1 = _valid0;
+      }
+      if (!valid1) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+      }
+      if (Array.isArray(data0)) {
+        if (data0.length > 1000) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+    if (data.cursor !== undefined && func3.call(data, "cursor")) {
+      if (typeof data.cursor !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/cursor", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate1254.errors = vErrors;
+  return errors === 0;
+}
+function validate1253(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1254(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1254.errors : append(vErrors, validate1254.errors);
+    errors = vErrors.length;
+  }
+  validate1253.errors = vErrors;
+  return errors === 0;
+}
+var checkMarketDeclaration = validate1256;
+var schema281 = { "type": "object", "additionalProperties": false, "properties": { "benchmarkPlans": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["kind", "objectIds"], "properties": { "kind": { "type": "string", "enum": ["silver", "dental"] }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "objectIds": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } } } } } }, "optionalPlans": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "zipCodes": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["zipCode", "counties"], "properties": { "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } } } } } }, "crosswalk": { "type": "array", "maxItems": 20000, "if": { "minItems": 20001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["from"], "properties": { "from": { "type": "string", "minLength": 1, "maxLength": 64 }, "to": { "type": "string", "minLength": 1, "maxLength": 64 }, "ageOffTo": { "type": "string", "minLength": 1, "maxLength": 64 }, "reason": { "type": "integer", "minimum": 0, "maximum": 99 }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "zipCodes": { "type": "array", "minItems": 1, "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" } } } } } } }, "sources": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["source"], "properties": { "source": { "$ref": "#/$defs/PlanSource" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "fingerprints": { "type": "array", "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "type": "integer", "minimum": 0, "maximum": 4294967295 } } } } } } } } };
+function validate1257(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!(key0 === "benchmarkPlans" || key0 === "zipCodes" || key0 === "crosswalk" || key0 === "sources")) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["benchmarkPlans", "zipCodes", "crosswalk", "sources"] }, message: "must NOT have additional properties" });
+      if (!(key0 === "benchmarkPlans" || key0 === "optionalPlans" || key0 === "zipCodes" || key0 === "crosswalk" || key0 === "sources")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["benchmarkPlans", "optionalPlans", "zipCodes", "crosswalk", "sources"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.benchmarkPlans !== undefined && func3.call(data, "benchmarkPlans")) {
@@ -7462,7 +7871,7 @@ function validate1200(data, { instancePath = "", parentData, parentDataProperty,
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/benchmarkPlans/" + i0 + "/kind", keyword: "type", params: { type: "string" }, message: "must be string" });
                 }
                 if (!(data2 === "silver" || data2 === "dental")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/benchmarkPlans/" + i0 + "/kind", keyword: "enum", params: { allowedValues: schema258.properties.benchmarkPlans.else.items.properties.kind.enum }, message: "must be equal to one of the allowed values" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/benchmarkPlans/" + i0 + "/kind", keyword: "enum", params: { allowedValues: schema281.properties.benchmarkPlans.else.items.properties.kind.enum }, message: "must be equal to one of the allowed values" });
                 }
               }
               if (data1.counties !== undefined && func3.call(data1, "counties")) {
@@ -7497,7 +7906,7 @@ function validate1200(data, { instancePath = "", parentData, parentDataProperty,
                         if (data4.length < 10 && func0(data4) < 5) {
                           errors = (vErrors ??= []).push({ instancePath: instancePath + "/benchmarkPlans/" + i0 + "/counties/" + i1, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
                         }
-                        if (!pattern29.test(data4)) {
+                        if (!pattern31.test(data4)) {
                           errors = (vErrors ??= []).push({ instancePath: instancePath + "/benchmarkPlans/" + i0 + "/counties/" + i1, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
                         }
                       } else {
@@ -7598,8 +8007,8 @@ function validate1200(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/benchmarkPlans", keyword: "type", params: { type: "array" }, message: "must be array" });
       }
     }
-    if (data.zipCodes !== undefined && func3.call(data, "zipCodes")) {
-      let data7 = data.zipCodes;
+    if (data.optionalPlans !== undefined && func3.call(data, "optionalPlans")) {
+      let data7 = data.optionalPlans;
       const _errs30 = errors;
       let valid13 = true;
       const _errs31 = errors;
@@ -7623,93 +8032,18 @@ function validate1200(data, { instancePath = "", parentData, parentDataProperty,
           const len3 = data7.length;
           for (let i3 = 0;i3 < len3; i3++) {
             let data8 = data7[i3];
-            if (data8 && typeof data8 == "object" && !Array.isArray(data8)) {
-              if (data8.zipCode === undefined || !func3.call(data8, "zipCode")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3, keyword: "required", params: { missingProperty: "zipCode" }, message: "must have required property '" + "zipCode" + "'" });
+            if (typeof data8 === "string") {
+              if (data8.length > 128 && func0(data8) > 128) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/optionalPlans/" + i3, keyword: "maxLength", params: { limit: 128 }, message: "must NOT have more than 128 characters" });
               }
-              if (data8.counties === undefined || !func3.call(data8, "counties")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3, keyword: "required", params: { missingProperty: "counties" }, message: "must have required property '" + "counties" + "'" });
+              if (data8.length < 2 && func0(data8) < 1) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/optionalPlans/" + i3, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
               }
-              for (const key2 of Object.keys(data8)) {
-                if (!(key2 === "zipCode" || key2 === "counties")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3, keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["zipCode", "counties"] }, message: "must NOT have additional properties" });
-                }
-              }
-              if (data8.zipCode !== undefined && func3.call(data8, "zipCode")) {
-                let data9 = data8.zipCode;
-                if (typeof data9 === "string") {
-                  if (data9.length > 5 && func0(data9) > 5) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/zipCode", keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
-                  }
-                  if (data9.length < 10 && func0(data9) < 5) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/zipCode", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
-                  }
-                  if (!pattern29.test(data9)) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/zipCode", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
-                  }
-                } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/zipCode", keyword: "type", params: { type: "string" }, message: "must be string" });
-                }
-              }
-              if (data8.counties !== undefined && func3.call(data8, "counties")) {
-                let data10 = data8.counties;
-                const _errs40 = errors;
-                let valid17 = true;
-                const _errs41 = errors;
-                if (Array.isArray(data10)) {
-                  if (data10.length < 401) {
-                    errors = (vErrors ??= []).push({});
-                  }
-                }
-                var _valid4 = _errs41 === errors;
-                errors = _errs40;
-                if (vErrors !== null) {
-                  if (_errs40) {
-                    vErrors.length = _errs40;
-                  } else {
-                    vErrors = null;
-                  }
-                }
-                if (!_valid4) {
-                  const _errs42 = errors;
-                  if (Array.isArray(data10)) {
-                    const len4 = data10.length;
-                    for (let i4 = 0;i4 < len4; i4++) {
-                      let data11 = data10[i4];
-                      if (typeof data11 === "string") {
-                        if (data11.length > 5 && func0(data11) > 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties/" + i4, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
-                        }
-                        if (data11.length < 10 && func0(data11) < 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties/" + i4, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
-                        }
-                        if (!pattern29.test(data11)) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties/" + i4, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
-                        }
-                      } else {
-                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties/" + i4, keyword: "type", params: { type: "string" }, message: "must be string" });
-                      }
-                    }
-                  }
-                  var _valid4 = _errs42 === errors;
-                  valid17 = _valid4;
-                }
-                if (!valid17) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
-                }
-                if (Array.isArray(data10)) {
-                  if (data10.length > 400) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
-                  }
-                  if (data10.length < 1) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
-                  }
-                } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties", keyword: "type", params: { type: "array" }, message: "must be array" });
-                }
+              if (!pattern0.test(data8)) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/optionalPlans/" + i3, keyword: "pattern", params: { pattern: "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" }, message: 'must match pattern "' + "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" + '"' });
               }
             } else {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3, keyword: "type", params: { type: "object" }, message: "must be object" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/optionalPlans/" + i3, keyword: "type", params: { type: "string" }, message: "must be string" });
             }
           }
         }
@@ -7717,10 +8051,139 @@ function validate1200(data, { instancePath = "", parentData, parentDataProperty,
         valid13 = _valid3;
       }
       if (!valid13) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/optionalPlans", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
       if (Array.isArray(data7)) {
         if (data7.length > 5000) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/optionalPlans", keyword: "maxItems", params: { limit: 5000 }, message: "must NOT have more than 5000 items" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/optionalPlans", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+    if (data.zipCodes !== undefined && func3.call(data, "zipCodes")) {
+      let data9 = data.zipCodes;
+      const _errs38 = errors;
+      let valid17 = true;
+      const _errs39 = errors;
+      if (Array.isArray(data9)) {
+        if (data9.length < 5001) {
+          errors = (vErrors ??= []).push({});
+        }
+      }
+      var _valid4 = _errs39 === errors;
+      errors = _errs38;
+      if (vErrors !== null) {
+        if (_errs38) {
+          vErrors.length = _errs38;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid4) {
+        const _errs40 = errors;
+        if (Array.isArray(data9)) {
+          const len4 = data9.length;
+          for (let i4 = 0;i4 < len4; i4++) {
+            let data10 = data9[i4];
+            if (data10 && typeof data10 == "object" && !Array.isArray(data10)) {
+              if (data10.zipCode === undefined || !func3.call(data10, "zipCode")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4, keyword: "required", params: { missingProperty: "zipCode" }, message: "must have required property '" + "zipCode" + "'" });
+              }
+              if (data10.counties === undefined || !func3.call(data10, "counties")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4, keyword: "required", params: { missingProperty: "counties" }, message: "must have required property '" + "counties" + "'" });
+              }
+              for (const key2 of Object.keys(data10)) {
+                if (!(key2 === "zipCode" || key2 === "counties")) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4, keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["zipCode", "counties"] }, message: "must NOT have additional properties" });
+                }
+              }
+              if (data10.zipCode !== undefined && func3.call(data10, "zipCode")) {
+                let data11 = data10.zipCode;
+                if (typeof data11 === "string") {
+                  if (data11.length > 5 && func0(data11) > 5) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/zipCode", keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
+                  }
+                  if (data11.length < 10 && func0(data11) < 5) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/zipCode", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
+                  }
+                  if (!pattern31.test(data11)) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/zipCode", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
+                  }
+                } else {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/zipCode", keyword: "type", params: { type: "string" }, message: "must be string" });
+                }
+              }
+              if (data10.counties !== undefined && func3.call(data10, "counties")) {
+                let data12 = data10.counties;
+                const _errs48 = errors;
+                let valid21 = true;
+                const _errs49 = errors;
+                if (Array.isArray(data12)) {
+                  if (data12.length < 401) {
+                    errors = (vErrors ??= []).push({});
+                  }
+                }
+                var _valid5 = _errs49 === errors;
+                errors = _errs48;
+                if (vErrors !== null) {
+                  if (_errs48) {
+                    vErrors.length = _errs48;
+                  } else {
+                    vErrors = null;
+                  }
+                }
+                if (!_valid5) {
+                  const _errs50 = errors;
+                  if (Array.isArray(data12)) {
+                    const len5 = data12.length;
+                    for (let i5 = 0;i5 < len5; i5++) {
+                      let data13 = data12[i5];
+                      if (typeof data13 === "string") {
+                        if (data13.length > 5 && func0(data13) > 5) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties/" + i5, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
+                        }
+                        if (data13.length < 10 && func0(data13) < 5) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties/" + i5, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
+                        }
+                        if (!pattern31.test(data13)) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties/" + i5, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
+                        }
+                      } else {
+                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties/" + i5, keyword: "type", params: { type: "string" }, message: "must be string" });
+                      }
+                    }
+                  }
+                  var _valid5 = _errs50 === errors;
+                  valid21 = _valid5;
+                }
+                if (!valid21) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+                }
+                if (Array.isArray(data12)) {
+                  if (data12.length > 400) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
+                  }
+                  if (data12.length < 1) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
+                  }
+                } else {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties", keyword: "type", params: { type: "array" }, message: "must be array" });
+                }
+              }
+            } else {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4, keyword: "type", params: { type: "object" }, message: "must be object" });
+            }
+          }
+        }
+        var _valid4 = _errs40 === errors;
+        valid17 = _valid4;
+      }
+      if (!valid17) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+      }
+      if (Array.isArray(data9)) {
+        if (data9.length > 5000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes", keyword: "maxItems", params: { limit: 5000 }, message: "must NOT have more than 5000 items" });
         }
       } else {
@@ -7728,156 +8191,99 @@ function validate1200(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.crosswalk !== undefined && func3.call(data, "crosswalk")) {
-      let data12 = data.crosswalk;
-      const _errs48 = errors;
-      let valid21 = true;
-      const _errs49 = errors;
-      if (Array.isArray(data12)) {
-        if (data12.length < 20001) {
+      let data14 = data.crosswalk;
+      const _errs56 = errors;
+      let valid25 = true;
+      const _errs57 = errors;
+      if (Array.isArray(data14)) {
+        if (data14.length < 20001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid5 = _errs49 === errors;
-      errors = _errs48;
+      var _valid6 = _errs57 === errors;
+      errors = _errs56;
       if (vErrors !== null) {
-        if (_errs48) {
-          vErrors.length = _errs48;
+        if (_errs56) {
+          vErrors.length = _errs56;
         } else {
           vErrors = null;
         }
       }
-      if (!_valid5) {
-        const _errs50 = errors;
-        if (Array.isArray(data12)) {
-          const len5 = data12.length;
-          for (let i5 = 0;i5 < len5; i5++) {
-            let data13 = data12[i5];
-            if (data13 && typeof data13 == "object" && !Array.isArray(data13)) {
-              if (data13.from === undefined || !func3.call(data13, "from")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5, keyword: "required", params: { missingProperty: "from" }, message: "must have required property '" + "from" + "'" });
+      if (!_valid6) {
+        const _errs58 = errors;
+        if (Array.isArray(data14)) {
+          const len6 = data14.length;
+          for (let i6 = 0;i6 < len6; i6++) {
+            let data15 = data14[i6];
+            if (data15 && typeof data15 == "object" && !Array.isArray(data15)) {
+              if (data15.from === undefined || !func3.call(data15, "from")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6, keyword: "required", params: { missingProperty: "from" }, message: "must have required property '" + "from" + "'" });
               }
-              for (const key3 of Object.keys(data13)) {
+              for (const key3 of Object.keys(data15)) {
                 if (!(key3 === "from" || key3 === "to" || key3 === "ageOffTo" || key3 === "reason" || key3 === "counties" || key3 === "zipCodes")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5, keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["from", "to", "ageOffTo", "reason", "counties", "zipCodes"] }, message: "must NOT have additional properties" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6, keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["from", "to", "ageOffTo", "reason", "counties", "zipCodes"] }, message: "must NOT have additional properties" });
                 }
               }
-              if (data13.from !== undefined && func3.call(data13, "from")) {
-                let data14 = data13.from;
-                if (typeof data14 === "string") {
-                  if (data14.length > 64 && func0(data14) > 64) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/from", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
-                  }
-                  if (data14.length < 2 && func0(data14) < 1) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/from", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
-                  }
-                } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/from", keyword: "type", params: { type: "string" }, message: "must be string" });
-                }
-              }
-              if (data13.to !== undefined && func3.call(data13, "to")) {
-                let data15 = data13.to;
-                if (typeof data15 === "string") {
-                  if (data15.length > 64 && func0(data15) > 64) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/to", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
-                  }
-                  if (data15.length < 2 && func0(data15) < 1) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/to", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
-                  }
-                } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/to", keyword: "type", params: { type: "string" }, message: "must be string" });
-                }
-              }
-              if (data13.ageOffTo !== undefined && func3.call(data13, "ageOffTo")) {
-                let data16 = data13.ageOffTo;
+              if (data15.from !== undefined && func3.call(data15, "from")) {
+                let data16 = data15.from;
                 if (typeof data16 === "string") {
                   if (data16.length > 64 && func0(data16) > 64) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/ageOffTo", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/from", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
                   }
                   if (data16.length < 2 && func0(data16) < 1) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/ageOffTo", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/from", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                   }
                 } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/ageOffTo", keyword: "type", params: { type: "string" }, message: "must be string" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/from", keyword: "type", params: { type: "string" }, message: "must be string" });
                 }
               }
-              if (data13.reason !== undefined && func3.call(data13, "reason")) {
-                let data17 = data13.reason;
-                if (!(typeof data17 == "number" && (!(data17 % 1) && !isNaN(data17)) && isFinite(data17))) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/reason", keyword: "type", params: { type: "integer" }, message: "must be integer" });
-                }
-                if (typeof data17 == "number" && isFinite(data17)) {
-                  if (data17 > 99 || isNaN(data17)) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/reason", keyword: "maximum", params: { comparison: "<=", limit: 99 }, message: "must be <= 99" });
+              if (data15.to !== undefined && func3.call(data15, "to")) {
+                let data17 = data15.to;
+                if (typeof data17 === "string") {
+                  if (data17.length > 64 && func0(data17) > 64) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/to", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
                   }
-                  if (data17 < 0 || isNaN(data17)) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/reason", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
-                  }
-                }
-              }
-              if (data13.counties !== undefined && func3.call(data13, "counties")) {
-                let data18 = data13.counties;
-                const _errs64 = errors;
-                let valid25 = true;
-                const _errs65 = errors;
-                if (Array.isArray(data18)) {
-                  if (data18.length < 401) {
-                    errors = (vErrors ??= []).push({});
-                  }
-                }
-                var _valid6 = _errs65 === errors;
-                errors = _errs64;
-                if (vErrors !== null) {
-                  if (_errs64) {
-                    vErrors.length = _errs64;
-                  } else {
-                    vErrors = null;
-                  }
-                }
-                if (!_valid6) {
-                  const _errs66 = errors;
-                  if (Array.isArray(data18)) {
-                    const len6 = data18.length;
-                    for (let i6 = 0;i6 < len6; i6++) {
-                      let data19 = data18[i6];
-                      if (typeof data19 === "string") {
-                        if (data19.length > 5 && func0(data19) > 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties/" + i6, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
-                        }
-                        if (data19.length < 10 && func0(data19) < 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties/" + i6, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
-                        }
-                        if (!pattern29.test(data19)) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties/" + i6, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
-                        }
-                      } else {
-                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties/" + i6, keyword: "type", params: { type: "string" }, message: "must be string" });
-                      }
-                    }
-                  }
-                  var _valid6 = _errs66 === errors;
-                  valid25 = _valid6;
-                }
-                if (!valid25) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
-                }
-                if (Array.isArray(data18)) {
-                  if (data18.length > 400) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
-                  }
-                  if (data18.length < 1) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
+                  if (data17.length < 2 && func0(data17) < 1) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/to", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                   }
                 } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties", keyword: "type", params: { type: "array" }, message: "must be array" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/to", keyword: "type", params: { type: "string" }, message: "must be string" });
                 }
               }
-              if (data13.zipCodes !== undefined && func3.call(data13, "zipCodes")) {
-                let data20 = data13.zipCodes;
+              if (data15.ageOffTo !== undefined && func3.call(data15, "ageOffTo")) {
+                let data18 = data15.ageOffTo;
+                if (typeof data18 === "string") {
+                  if (data18.length > 64 && func0(data18) > 64) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/ageOffTo", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
+                  }
+                  if (data18.length < 2 && func0(data18) < 1) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/ageOffTo", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+                  }
+                } else {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/ageOffTo", keyword: "type", params: { type: "string" }, message: "must be string" });
+                }
+              }
+              if (data15.reason !== undefined && func3.call(data15, "reason")) {
+                let data19 = data15.reason;
+                if (!(typeof data19 == "number" && (!(data19 % 1) && !isNaN(data19)) && isFinite(data19))) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/reason", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+                }
+                if (typeof data19 == "number" && isFinite(data19)) {
+                  if (data19 > 99 || isNaN(data19)) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/reason", keyword: "maximum", params: { comparison: "<=", limit: 99 }, message: "must be <= 99" });
+                  }
+                  if (data19 < 0 || isNaN(data19)) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/reason", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+                  }
+                }
+              }
+              if (data15.counties !== undefined && func3.call(data15, "counties")) {
+                let data20 = data15.counties;
                 const _errs72 = errors;
                 let valid29 = true;
                 const _errs73 = errors;
                 if (Array.isArray(data20)) {
-                  if (data20.length < 1001) {
+                  if (data20.length < 401) {
                     errors = (vErrors ??= []).push({});
                   }
                 }
@@ -7898,16 +8304,16 @@ function validate1200(data, { instancePath = "", parentData, parentDataProperty,
                       let data21 = data20[i7];
                       if (typeof data21 === "string") {
                         if (data21.length > 5 && func0(data21) > 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes/" + i7, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties/" + i7, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
                         }
                         if (data21.length < 10 && func0(data21) < 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes/" + i7, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties/" + i7, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
                         }
-                        if (!pattern29.test(data21)) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes/" + i7, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
+                        if (!pattern31.test(data21)) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties/" + i7, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
                         }
                       } else {
-                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes/" + i7, keyword: "type", params: { type: "string" }, message: "must be string" });
+                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties/" + i7, keyword: "type", params: { type: "string" }, message: "must be string" });
                       }
                     }
                   }
@@ -7915,32 +8321,89 @@ function validate1200(data, { instancePath = "", parentData, parentDataProperty,
                   valid29 = _valid7;
                 }
                 if (!valid29) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
                 }
                 if (Array.isArray(data20)) {
-                  if (data20.length > 1000) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
+                  if (data20.length > 400) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
                   }
                   if (data20.length < 1) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
                   }
                 } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes", keyword: "type", params: { type: "array" }, message: "must be array" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties", keyword: "type", params: { type: "array" }, message: "must be array" });
+                }
+              }
+              if (data15.zipCodes !== undefined && func3.call(data15, "zipCodes")) {
+                let data22 = data15.zipCodes;
+                const _errs80 = errors;
+                let valid33 = true;
+                const _errs81 = errors;
+                if (Array.isArray(data22)) {
+                  if (data22.length < 1001) {
+                    errors = (vErrors ??= []).push({});
+                  }
+                }
+                var _valid8 = _errs81 === errors;
+                errors = _errs80;
+                if (vErrors !== null) {
+                  if (_errs80) {
+                    vErrors.length = _errs80;
+                  } else {
+                    vErrors = null;
+                  }
+                }
+                if (!_valid8) {
+                  const _errs82 = errors;
+                  if (Array.isArray(data22)) {
+                    const len8 = data22.length;
+                    for (let i8 = 0;i8 < len8; i8++) {
+                      let data23 = data22[i8];
+                      if (typeof data23 === "string") {
+                        if (data23.length > 5 && func0(data23) > 5) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes/" + i8, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
+                        }
+                        if (data23.length < 10 && func0(data23) < 5) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes/" + i8, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
+                        }
+                        if (!pattern31.test(data23)) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes/" + i8, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
+                        }
+                      } else {
+                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes/" + i8, keyword: "type", params: { type: "string" }, message: "must be string" });
+                      }
+                    }
+                  }
+                  var _valid8 = _errs82 === errors;
+                  valid33 = _valid8;
+                }
+                if (!valid33) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+                }
+                if (Array.isArray(data22)) {
+                  if (data22.length > 1000) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
+                  }
+                  if (data22.length < 1) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
+                  }
+                } else {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes", keyword: "type", params: { type: "array" }, message: "must be array" });
                 }
               }
             } else {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5, keyword: "type", params: { type: "object" }, message: "must be object" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6, keyword: "type", params: { type: "object" }, message: "must be object" });
             }
           }
         }
-        var _valid5 = _errs50 === errors;
-        valid21 = _valid5;
+        var _valid6 = _errs58 === errors;
+        valid25 = _valid6;
       }
-      if (!valid21) {
+      if (!valid25) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data12)) {
-        if (data12.length > 20000) {
+      if (Array.isArray(data14)) {
+        if (data14.length > 20000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk", keyword: "maxItems", params: { limit: 20000 }, message: "must NOT have more than 20000 items" });
         }
       } else {
@@ -7948,104 +8411,47 @@ function validate1200(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.sources !== undefined && func3.call(data, "sources")) {
-      let data22 = data.sources;
-      const _errs79 = errors;
-      let valid32 = true;
-      const _errs80 = errors;
-      if (Array.isArray(data22)) {
-        if (data22.length < 11) {
+      let data24 = data.sources;
+      const _errs87 = errors;
+      let valid36 = true;
+      const _errs88 = errors;
+      if (Array.isArray(data24)) {
+        if (data24.length < 11) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid8 = _errs80 === errors;
-      errors = _errs79;
+      var _valid9 = _errs88 === errors;
+      errors = _errs87;
       if (vErrors !== null) {
-        if (_errs79) {
-          vErrors.length = _errs79;
+        if (_errs87) {
+          vErrors.length = _errs87;
         } else {
           vErrors = null;
         }
       }
-      if (!_valid8) {
-        const _errs81 = errors;
-        if (Array.isArray(data22)) {
-          const len8 = data22.length;
-          for (let i8 = 0;i8 < len8; i8++) {
-            let data23 = data22[i8];
-            if (data23 && typeof data23 == "object" && !Array.isArray(data23)) {
-              if (data23.source === undefined || !func3.call(data23, "source")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8, keyword: "required", params: { missingProperty: "source" }, message: "must have required property '" + "source" + "'" });
+      if (!_valid9) {
+        const _errs89 = errors;
+        if (Array.isArray(data24)) {
+          const len9 = data24.length;
+          for (let i9 = 0;i9 < len9; i9++) {
+            let data25 = data24[i9];
+            if (data25 && typeof data25 == "object" && !Array.isArray(data25)) {
+              if (data25.source === undefined || !func3.call(data25, "source")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9, keyword: "required", params: { missingProperty: "source" }, message: "must have required property '" + "source" + "'" });
               }
-              for (const key4 of Object.keys(data23)) {
+              for (const key4 of Object.keys(data25)) {
                 if (!(key4 === "source" || key4 === "counties" || key4 === "fingerprints")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8, keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["source", "counties", "fingerprints"] }, message: "must NOT have additional properties" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9, keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["source", "counties", "fingerprints"] }, message: "must NOT have additional properties" });
                 }
               }
-              if (data23.source !== undefined && func3.call(data23, "source")) {
-                if (!validate133(data23.source, { instancePath: instancePath + "/sources/" + i8 + "/source", parentData: data23, parentDataProperty: "source", rootData, dynamicAnchors })) {
-                  vErrors = vErrors === null ? validate133.errors : append(vErrors, validate133.errors);
+              if (data25.source !== undefined && func3.call(data25, "source")) {
+                if (!validate157(data25.source, { instancePath: instancePath + "/sources/" + i9 + "/source", parentData: data25, parentDataProperty: "source", rootData, dynamicAnchors })) {
+                  vErrors = vErrors === null ? validate157.errors : append(vErrors, validate157.errors);
                   errors = vErrors.length;
                 }
               }
-              if (data23.counties !== undefined && func3.call(data23, "counties")) {
-                let data25 = data23.counties;
-                const _errs88 = errors;
-                let valid36 = true;
-                const _errs89 = errors;
-                if (Array.isArray(data25)) {
-                  if (data25.length < 401) {
-                    errors = (vErrors ??= []).push({});
-                  }
-                }
-                var _valid9 = _errs89 === errors;
-                errors = _errs88;
-                if (vErrors !== null) {
-                  if (_errs88) {
-                    vErrors.length = _errs88;
-                  } else {
-                    vErrors = null;
-                  }
-                }
-                if (!_valid9) {
-                  const _errs90 = errors;
-                  if (Array.isArray(data25)) {
-                    const len9 = data25.length;
-                    for (let i9 = 0;i9 < len9; i9++) {
-                      let data26 = data25[i9];
-                      if (typeof data26 === "string") {
-                        if (data26.length > 5 && func0(data26) > 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties/" + i9, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
-                        }
-                        if (data26.length < 10 && func0(data26) < 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties/" + i9, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
-                        }
-                        if (!pattern29.test(data26)) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties/" + i9, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
-                        }
-                      } else {
-                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties/" + i9, keyword: "type", params: { type: "string" }, message: "must be string" });
-                      }
-                    }
-                  }
-                  var _valid9 = _errs90 === errors;
-                  valid36 = _valid9;
-                }
-                if (!valid36) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
-                }
-                if (Array.isArray(data25)) {
-                  if (data25.length > 400) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
-                  }
-                  if (data25.length < 1) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
-                  }
-                } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties", keyword: "type", params: { type: "array" }, message: "must be array" });
-                }
-              }
-              if (data23.fingerprints !== undefined && func3.call(data23, "fingerprints")) {
-                let data27 = data23.fingerprints;
+              if (data25.counties !== undefined && func3.call(data25, "counties")) {
+                let data27 = data25.counties;
                 const _errs96 = errors;
                 let valid40 = true;
                 const _errs97 = errors;
@@ -8069,16 +8475,18 @@ function validate1200(data, { instancePath = "", parentData, parentDataProperty,
                     const len10 = data27.length;
                     for (let i10 = 0;i10 < len10; i10++) {
                       let data28 = data27[i10];
-                      if (!(typeof data28 == "number" && (!(data28 % 1) && !isNaN(data28)) && isFinite(data28))) {
-                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/fingerprints/" + i10, keyword: "type", params: { type: "integer" }, message: "must be integer" });
-                      }
-                      if (typeof data28 == "number" && isFinite(data28)) {
-                        if (data28 > 4294967295 || isNaN(data28)) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/fingerprints/" + i10, keyword: "maximum", params: { comparison: "<=", limit: 4294967295 }, message: "must be <= 4294967295" });
+                      if (typeof data28 === "string") {
+                        if (data28.length > 5 && func0(data28) > 5) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties/" + i10, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
                         }
-                        if (data28 < 0 || isNaN(data28)) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/fingerprints/" + i10, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+                        if (data28.length < 10 && func0(data28) < 5) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties/" + i10, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
                         }
+                        if (!pattern31.test(data28)) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties/" + i10, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
+                        }
+                      } else {
+                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties/" + i10, keyword: "type", params: { type: "string" }, message: "must be string" });
                       }
                     }
                   }
@@ -8086,29 +8494,84 @@ function validate1200(data, { instancePath = "", parentData, parentDataProperty,
                   valid40 = _valid10;
                 }
                 if (!valid40) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/fingerprints", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
                 }
                 if (Array.isArray(data27)) {
                   if (data27.length > 400) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/fingerprints", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
+                  }
+                  if (data27.length < 1) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
                   }
                 } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/fingerprints", keyword: "type", params: { type: "array" }, message: "must be array" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties", keyword: "type", params: { type: "array" }, message: "must be array" });
+                }
+              }
+              if (data25.fingerprints !== undefined && func3.call(data25, "fingerprints")) {
+                let data29 = data25.fingerprints;
+                const _errs104 = errors;
+                let valid44 = true;
+                const _errs105 = errors;
+                if (Array.isArray(data29)) {
+                  if (data29.length < 401) {
+                    errors = (vErrors ??= []).push({});
+                  }
+                }
+                var _valid11 = _errs105 === errors;
+                errors = _errs104;
+                if (vErrors !== null) {
+                  if (_errs104) {
+                    vErrors.length = _errs104;
+                  } else {
+                    vErrors = null;
+                  }
+                }
+                if (!_valid11) {
+                  const _errs106 = errors;
+                  if (Array.isArray(data29)) {
+                    const len11 = data29.length;
+                    for (let i11 = 0;i11 < len11; i11++) {
+                      let data30 = data29[i11];
+                      if (!(typeof data30 == "number" && (!(data30 % 1) && !isNaN(data30)) && isFinite(data30))) {
+                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/fingerprints/" + i11, keyword: "type", params: { type: "integer" }, message: "must be integer" });
+                      }
+                      if (typeof data30 == "number" && isFinite(data30)) {
+                        if (data30 > 4294967295 || isNaN(data30)) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/fingerprints/" + i11, keyword: "maximum", params: { comparison: "<=", limit: 4294967295 }, message: "must be <= 4294967295" });
+                        }
+                        if (data30 < 0 || isNaN(data30)) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/fingerprints/" + i11, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+                        }
+                      }
+                    }
+                  }
+                  var _valid11 = _errs106 === errors;
+                  valid44 = _valid11;
+                }
+                if (!valid44) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/fingerprints", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+                }
+                if (Array.isArray(data29)) {
+                  if (data29.length > 400) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/fingerprints", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
+                  }
+                } else {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/fingerprints", keyword: "type", params: { type: "array" }, message: "must be array" });
                 }
               }
             } else {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8, keyword: "type", params: { type: "object" }, message: "must be object" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9, keyword: "type", params: { type: "object" }, message: "must be object" });
             }
           }
         }
-        var _valid8 = _errs81 === errors;
-        valid32 = _valid8;
+        var _valid9 = _errs89 === errors;
+        valid36 = _valid9;
       }
-      if (!valid32) {
+      if (!valid36) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data22)) {
-        if (data22.length > 10) {
+      if (Array.isArray(data24)) {
+        if (data24.length > 10) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources", keyword: "maxItems", params: { limit: 10 }, message: "must NOT have more than 10 items" });
         }
       } else {
@@ -8118,24 +8581,24 @@ function validate1200(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1200.errors = vErrors;
+  validate1257.errors = vErrors;
   return errors === 0;
 }
-function validate1199(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1256(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1200(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1200.errors : append(vErrors, validate1200.errors);
+  if (!validate1257(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1257.errors : append(vErrors, validate1257.errors);
     errors = vErrors.length;
   }
-  validate1199.errors = vErrors;
+  validate1256.errors = vErrors;
   return errors === 0;
 }
-var checkMarketPositions = validate1203;
-var schema287 = { "type": "object", "additionalProperties": false, "required": ["state", "planYear", "market", "age", "ratingAreas", "assumptions", "items"], "properties": { "state": { "type": "string" }, "planYear": { "type": "integer", "format": "int32" }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "quarter": { "type": "integer", "format": "int32" }, "age": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "ratingAreas": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["ratingArea", "counties", "benchmarks"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "benchmarks": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["counties"], "properties": { "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "premium": { "$ref": "#/$defs/Dollars" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "objectId": { "type": "string" } } } } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "items": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "positions"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "variant": { "type": "string" }, "positions": { "type": "array", "items": { "$ref": "#/$defs/AreaPosition" } } } } } } };
-var schema291 = { "type": "string", "enum": ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] };
-var schema294 = { "type": "object", "additionalProperties": false, "required": ["ratingArea", "countyCount", "isWholeArea"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "countyCount": { "type": "integer", "format": "int32" }, "isWholeArea": { "type": "boolean" }, "premium": { "$ref": "#/$defs/Dollars" }, "noPremium": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] }, "rank": { "type": "integer", "format": "int32" }, "rankedCount": { "type": "integer", "format": "int32" }, "unpricedCount": { "type": "integer", "format": "int32" }, "aboveLowest": { "$ref": "#/$defs/Dollars" }, "aboveBenchmark": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "type": "number" }, "max": { "type": "number" } } }, "noBenchmark": { "$ref": "#/$defs/NoBenchmarkReason" }, "previous": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "change": { "type": "number" }, "changePercent": { "type": "number" } } } } } };
-function validate151(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMarketPositions = validate1260;
+var schema311 = { "type": "object", "additionalProperties": false, "required": ["state", "planYear", "market", "age", "ratingAreas", "assumptions", "items"], "properties": { "state": { "type": "string" }, "planYear": { "type": "integer", "format": "int32" }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "quarter": { "type": "integer", "format": "int32" }, "age": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "ratingAreas": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["ratingArea", "counties", "benchmarks"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "benchmarks": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["counties"], "properties": { "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "premium": { "$ref": "#/$defs/Dollars" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "objectId": { "type": "string" } } } } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "items": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "positions"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "variant": { "type": "string" }, "positions": { "type": "array", "items": { "$ref": "#/$defs/AreaPosition" } } } } } } };
+var schema315 = { "type": "string", "enum": ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] };
+var schema318 = { "type": "object", "additionalProperties": false, "required": ["ratingArea", "countyCount", "isWholeArea"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "countyCount": { "type": "integer", "format": "int32" }, "isWholeArea": { "type": "boolean" }, "premium": { "$ref": "#/$defs/Dollars" }, "noPremium": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] }, "rank": { "type": "integer", "format": "int32" }, "rankedCount": { "type": "integer", "format": "int32" }, "unpricedCount": { "type": "integer", "format": "int32" }, "aboveLowest": { "$ref": "#/$defs/Dollars" }, "aboveBenchmark": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "type": "number" }, "max": { "type": "number" } } }, "noBenchmark": { "$ref": "#/$defs/NoBenchmarkReason" }, "previous": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "change": { "type": "number" }, "changePercent": { "type": "number" } } } } } };
+function validate175(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -8149,7 +8612,7 @@ function validate151(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "isWholeArea" }, message: "must have required property '" + "isWholeArea" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema294.properties, key0)) {
+      if (!func3.call(schema318.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["ratingArea", "countyCount", "isWholeArea", "premium", "noPremium", "rank", "rankedCount", "unpricedCount", "aboveLowest", "aboveBenchmark", "noBenchmark", "previous"] }, message: "must NOT have additional properties" });
       }
     }
@@ -8196,7 +8659,7 @@ function validate151(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/noPremium", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data4 === "needs-zip-code" || data4 === "unknown-rate" || data4 === "no-family-tier" || data4 === "missing-variant")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/noPremium", keyword: "enum", params: { allowedValues: schema294.properties.noPremium.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/noPremium", keyword: "enum", params: { allowedValues: schema318.properties.noPremium.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.rank !== undefined && func3.call(data, "rank")) {
@@ -8278,7 +8741,7 @@ function validate151(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/noBenchmark", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data12 === "undeclared-market" || data12 === "missing-plan" || data12 === "no-silver-plan" || data12 === "no-dental-plan" || data12 === "needs-zip-code" || data12 === "unknown-rate" || data12 === "unknown-ehb-share" || data12 === "unknown-child-dental")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/noBenchmark", keyword: "enum", params: { allowedValues: schema291.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/noBenchmark", keyword: "enum", params: { allowedValues: schema315.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.previous !== undefined && func3.call(data, "previous")) {
@@ -8334,10 +8797,10 @@ function validate151(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate151.errors = vErrors;
+  validate175.errors = vErrors;
   return errors === 0;
 }
-function validate1204(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1261(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -8363,7 +8826,7 @@ function validate1204(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema287.properties, key0)) {
+      if (!func3.call(schema311.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["state", "planYear", "market", "quarter", "age", "source", "ratingAreas", "assumptions", "items"] }, message: "must NOT have additional properties" });
       }
     }
@@ -8389,7 +8852,7 @@ function validate1204(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data2 === "individual" || data2 === "small-group")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "enum", params: { allowedValues: schema287.properties.market.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "enum", params: { allowedValues: schema311.properties.market.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.quarter !== undefined && func3.call(data, "quarter")) {
@@ -8415,8 +8878,8 @@ function validate1204(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.source !== undefined && func3.call(data, "source")) {
-      if (!validate133(data.source, { instancePath: instancePath + "/source", parentData: data, parentDataProperty: "source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate133.errors : append(vErrors, validate133.errors);
+      if (!validate157(data.source, { instancePath: instancePath + "/source", parentData: data, parentDataProperty: "source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate157.errors : append(vErrors, validate157.errors);
         errors = vErrors.length;
       }
     }
@@ -8465,7 +8928,7 @@ function validate1204(data, { instancePath = "", parentData, parentDataProperty,
                     if (data10.length < 10 && func0(data10) < 5) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/ratingAreas/" + i0 + "/counties/" + i1, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
                     }
-                    if (!pattern29.test(data10)) {
+                    if (!pattern31.test(data10)) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/ratingAreas/" + i0 + "/counties/" + i1, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
                     }
                   } else {
@@ -8504,7 +8967,7 @@ function validate1204(data, { instancePath = "", parentData, parentDataProperty,
                             if (data14.length < 10 && func0(data14) < 5) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/counties/" + i3, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
                             }
-                            if (!pattern29.test(data14)) {
+                            if (!pattern31.test(data14)) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/counties/" + i3, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
                             }
                           } else {
@@ -8531,7 +8994,7 @@ function validate1204(data, { instancePath = "", parentData, parentDataProperty,
                         errors = (vErrors ??= []).push({ instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
                       }
                       if (!(data16 === "undeclared-market" || data16 === "missing-plan" || data16 === "no-silver-plan" || data16 === "no-dental-plan" || data16 === "needs-zip-code" || data16 === "unknown-rate" || data16 === "unknown-ehb-share" || data16 === "unknown-child-dental")) {
-                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/reason", keyword: "enum", params: { allowedValues: schema291.enum }, message: "must be equal to one of the allowed values" });
+                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/reason", keyword: "enum", params: { allowedValues: schema315.enum }, message: "must be equal to one of the allowed values" });
                       }
                     }
                     if (data12.objectId !== undefined && func3.call(data12, "objectId")) {
@@ -8560,8 +9023,8 @@ function validate1204(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data18)) {
         const len4 = data18.length;
         for (let i4 = 0;i4 < len4; i4++) {
-          if (!validate149(data18[i4], { instancePath: instancePath + "/assumptions/" + i4, parentData: data18, parentDataProperty: i4, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
+          if (!validate173(data18[i4], { instancePath: instancePath + "/assumptions/" + i4, parentData: data18, parentDataProperty: i4, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate173.errors : append(vErrors, validate173.errors);
             errors = vErrors.length;
           }
         }
@@ -8622,8 +9085,8 @@ function validate1204(data, { instancePath = "", parentData, parentDataProperty,
               if (Array.isArray(data28)) {
                 const len6 = data28.length;
                 for (let i6 = 0;i6 < len6; i6++) {
-                  if (!validate151(data28[i6], { instancePath: instancePath + "/items/" + i5 + "/positions/" + i6, parentData: data28, parentDataProperty: i6, rootData, dynamicAnchors })) {
-                    vErrors = vErrors === null ? validate151.errors : append(vErrors, validate151.errors);
+                  if (!validate175(data28[i6], { instancePath: instancePath + "/items/" + i5 + "/positions/" + i6, parentData: data28, parentDataProperty: i6, rootData, dynamicAnchors })) {
+                    vErrors = vErrors === null ? validate175.errors : append(vErrors, validate175.errors);
                     errors = vErrors.length;
                   }
                 }
@@ -8642,95 +9105,95 @@ function validate1204(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1204.errors = vErrors;
+  validate1261.errors = vErrors;
   return errors === 0;
 }
-function validate1203(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1260(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1204(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1204.errors : append(vErrors, validate1204.errors);
+  if (!validate1261(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1261.errors : append(vErrors, validate1261.errors);
     errors = vErrors.length;
   }
-  validate1203.errors = vErrors;
+  validate1260.errors = vErrors;
   return errors === 0;
 }
-var checkMergePatch = validate1209;
-var schema207 = { "type": "object", "additionalProperties": true, "properties": { "planType": { "type": ["string", "null"] }, "creationDate": { "type": ["string", "null"] }, "planName": { "type": ["string", "null"] }, "issuer": { "type": ["string", "null"] }, "planYear": { "type": ["integer", "null"] }, "validFrom": { "type": ["string", "null"] }, "validTo": { "type": ["string", "null"] }, "state": { "type": ["string", "null"] }, "market": { "type": ["string", "null"] }, "metalLevel": { "type": ["string", "null"] }, "documents": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "attributes": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "premiums": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "ehbShare": { "type": ["number", "null"] }, "offeredTo": { "type": ["string", "null"] }, "birthCost": { "type": ["number", "null"] }, "diabetesCost": { "type": ["number", "null"] }, "fractureCost": { "type": ["number", "null"] }, "planCostShares": { "type": ["object", "null"], "additionalProperties": true }, "linkedPlanServices": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "benefits": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } } } };
-function validate1209(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMergePatch = validate1266;
+var schema210 = { "type": "object", "additionalProperties": true, "properties": { "planType": { "type": ["string", "null"] }, "creationDate": { "type": ["string", "null"] }, "planName": { "type": ["string", "null"] }, "issuer": { "type": ["string", "null"] }, "planYear": { "type": ["integer", "null"] }, "validFrom": { "type": ["string", "null"] }, "validTo": { "type": ["string", "null"] }, "state": { "type": ["string", "null"] }, "market": { "type": ["string", "null"] }, "metalLevel": { "type": ["string", "null"] }, "documents": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "attributes": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "premiums": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "ehbShare": { "type": ["number", "null"] }, "offeredTo": { "type": ["string", "null"] }, "birthCost": { "type": ["number", "null"] }, "diabetesCost": { "type": ["number", "null"] }, "fractureCost": { "type": ["number", "null"] }, "planCostShares": { "type": ["object", "null"], "additionalProperties": true }, "linkedPlanServices": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "benefits": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } } } };
+function validate1266(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.planType !== undefined && func3.call(data, "planType")) {
       let data0 = data.planType;
       if (typeof data0 !== "string" && data0 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType", keyword: "type", params: { type: schema207.properties.planType.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType", keyword: "type", params: { type: schema210.properties.planType.type }, message: "must be string,null" });
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
       let data1 = data.creationDate;
       if (typeof data1 !== "string" && data1 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "type", params: { type: schema207.properties.creationDate.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "type", params: { type: schema210.properties.creationDate.type }, message: "must be string,null" });
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
       let data2 = data.planName;
       if (typeof data2 !== "string" && data2 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planName", keyword: "type", params: { type: schema207.properties.planName.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planName", keyword: "type", params: { type: schema210.properties.planName.type }, message: "must be string,null" });
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
       let data3 = data.issuer;
       if (typeof data3 !== "string" && data3 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer", keyword: "type", params: { type: schema207.properties.issuer.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer", keyword: "type", params: { type: schema210.properties.issuer.type }, message: "must be string,null" });
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
       let data4 = data.planYear;
       if (!(typeof data4 == "number" && (!(data4 % 1) && !isNaN(data4)) && isFinite(data4)) && data4 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planYear", keyword: "type", params: { type: schema207.properties.planYear.type }, message: "must be integer,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planYear", keyword: "type", params: { type: schema210.properties.planYear.type }, message: "must be integer,null" });
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
       let data5 = data.validFrom;
       if (typeof data5 !== "string" && data5 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/validFrom", keyword: "type", params: { type: schema207.properties.validFrom.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/validFrom", keyword: "type", params: { type: schema210.properties.validFrom.type }, message: "must be string,null" });
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
       let data6 = data.validTo;
       if (typeof data6 !== "string" && data6 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/validTo", keyword: "type", params: { type: schema207.properties.validTo.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/validTo", keyword: "type", params: { type: schema210.properties.validTo.type }, message: "must be string,null" });
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
       let data7 = data.state;
       if (typeof data7 !== "string" && data7 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: schema207.properties.state.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: schema210.properties.state.type }, message: "must be string,null" });
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
       let data8 = data.market;
       if (typeof data8 !== "string" && data8 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "type", params: { type: schema207.properties.market.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "type", params: { type: schema210.properties.market.type }, message: "must be string,null" });
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
       let data9 = data.metalLevel;
       if (typeof data9 !== "string" && data9 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel", keyword: "type", params: { type: schema207.properties.metalLevel.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel", keyword: "type", params: { type: schema210.properties.metalLevel.type }, message: "must be string,null" });
       }
     }
     if (data.documents !== undefined && func3.call(data, "documents")) {
       let data10 = data.documents;
       if (!(data10 && typeof data10 == "object" && !Array.isArray(data10)) && data10 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "type", params: { type: schema207.properties.documents.type }, message: "must be object,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "type", params: { type: schema210.properties.documents.type }, message: "must be object,null" });
       }
       if (data10 && typeof data10 == "object" && !Array.isArray(data10)) {
         for (const key0 of Object.keys(data10)) {
           let data11 = data10[key0];
           if (typeof data11 !== "string" && data11 !== null) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema207.properties.documents.additionalProperties.type }, message: "must be string,null" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema210.properties.documents.additionalProperties.type }, message: "must be string,null" });
           }
         }
       }
@@ -8738,13 +9201,13 @@ function validate1209(data, { instancePath = "", parentData, parentDataProperty,
     if (data.attributes !== undefined && func3.call(data, "attributes")) {
       let data12 = data.attributes;
       if (!(data12 && typeof data12 == "object" && !Array.isArray(data12)) && data12 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "type", params: { type: schema207.properties.attributes.type }, message: "must be object,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "type", params: { type: schema210.properties.attributes.type }, message: "must be object,null" });
       }
       if (data12 && typeof data12 == "object" && !Array.isArray(data12)) {
         for (const key1 of Object.keys(data12)) {
           let data13 = data12[key1];
           if (typeof data13 !== "string" && data13 !== null) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema207.properties.attributes.additionalProperties.type }, message: "must be string,null" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema210.properties.attributes.additionalProperties.type }, message: "must be string,null" });
           }
         }
       }
@@ -8752,7 +9215,7 @@ function validate1209(data, { instancePath = "", parentData, parentDataProperty,
     if (data.premiums !== undefined && func3.call(data, "premiums")) {
       let data14 = data.premiums;
       if (!Array.isArray(data14) && data14 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/premiums", keyword: "type", params: { type: schema207.properties.premiums.type }, message: "must be array,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/premiums", keyword: "type", params: { type: schema210.properties.premiums.type }, message: "must be array,null" });
       }
       const _errs35 = errors;
       let valid4 = true;
@@ -8797,43 +9260,43 @@ function validate1209(data, { instancePath = "", parentData, parentDataProperty,
     if (data.ehbShare !== undefined && func3.call(data, "ehbShare")) {
       let data16 = data.ehbShare;
       if (!(typeof data16 == "number" && isFinite(data16)) && data16 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/ehbShare", keyword: "type", params: { type: schema207.properties.ehbShare.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/ehbShare", keyword: "type", params: { type: schema210.properties.ehbShare.type }, message: "must be number,null" });
       }
     }
     if (data.offeredTo !== undefined && func3.call(data, "offeredTo")) {
       let data17 = data.offeredTo;
       if (typeof data17 !== "string" && data17 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "type", params: { type: schema207.properties.offeredTo.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "type", params: { type: schema210.properties.offeredTo.type }, message: "must be string,null" });
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
       let data18 = data.birthCost;
       if (!(typeof data18 == "number" && isFinite(data18)) && data18 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/birthCost", keyword: "type", params: { type: schema207.properties.birthCost.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/birthCost", keyword: "type", params: { type: schema210.properties.birthCost.type }, message: "must be number,null" });
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
       let data19 = data.diabetesCost;
       if (!(typeof data19 == "number" && isFinite(data19)) && data19 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/diabetesCost", keyword: "type", params: { type: schema207.properties.diabetesCost.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/diabetesCost", keyword: "type", params: { type: schema210.properties.diabetesCost.type }, message: "must be number,null" });
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
       let data20 = data.fractureCost;
       if (!(typeof data20 == "number" && isFinite(data20)) && data20 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fractureCost", keyword: "type", params: { type: schema207.properties.fractureCost.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fractureCost", keyword: "type", params: { type: schema210.properties.fractureCost.type }, message: "must be number,null" });
       }
     }
     if (data.planCostShares !== undefined && func3.call(data, "planCostShares")) {
       let data21 = data.planCostShares;
       if (!(data21 && typeof data21 == "object" && !Array.isArray(data21)) && data21 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planCostShares", keyword: "type", params: { type: schema207.properties.planCostShares.type }, message: "must be object,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planCostShares", keyword: "type", params: { type: schema210.properties.planCostShares.type }, message: "must be object,null" });
       }
     }
     if (data.linkedPlanServices !== undefined && func3.call(data, "linkedPlanServices")) {
       let data22 = data.linkedPlanServices;
       if (!Array.isArray(data22) && data22 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/linkedPlanServices", keyword: "type", params: { type: schema207.properties.linkedPlanServices.type }, message: "must be array,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/linkedPlanServices", keyword: "type", params: { type: schema210.properties.linkedPlanServices.type }, message: "must be array,null" });
       }
       const _errs56 = errors;
       let valid7 = true;
@@ -8878,7 +9341,7 @@ function validate1209(data, { instancePath = "", parentData, parentDataProperty,
     if (data.benefits !== undefined && func3.call(data, "benefits")) {
       let data24 = data.benefits;
       if (!Array.isArray(data24) && data24 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/benefits", keyword: "type", params: { type: schema207.properties.benefits.type }, message: "must be array,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/benefits", keyword: "type", params: { type: schema210.properties.benefits.type }, message: "must be array,null" });
       }
       const _errs64 = errors;
       let valid10 = true;
@@ -8923,21 +9386,21 @@ function validate1209(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1209.errors = vErrors;
+  validate1266.errors = vErrors;
   return errors === 0;
 }
-var checkMetrics = validate1210;
-function validate1210(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMetrics = validate1267;
+function validate1267(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1210.errors = vErrors;
+  validate1267.errors = vErrors;
   return errors === 0;
 }
-var checkMonthlyPrice = validate1211;
-function validate1211(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMonthlyPrice = validate1268;
+function validate1268(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -8950,21 +9413,21 @@ function validate1211(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate1211.errors = vErrors;
+  validate1268.errors = vErrors;
   return errors === 0;
 }
-var checkNextLink = validate1137;
-function validate1137(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkNextLink = validate1186;
+function validate1186(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1137.errors = vErrors;
+  validate1186.errors = vErrors;
   return errors === 0;
 }
-var checkObjectId = validate1212;
-function validate1212(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkObjectId = validate1269;
+function validate1269(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -8980,11 +9443,11 @@ function validate1212(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1212.errors = vErrors;
+  validate1269.errors = vErrors;
   return errors === 0;
 }
-var checkOrg = validate1213;
-function validate1213(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkOrg = validate1270;
+function validate1270(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -8994,20 +9457,20 @@ function validate1213(data, { instancePath = "", parentData, parentDataProperty,
     if (data.length < 2 && func0(data) < 1) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
     }
-    if (!pattern5.test(data)) {
+    if (!pattern7.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1213.errors = vErrors;
+  validate1270.errors = vErrors;
   return errors === 0;
 }
-var checkPipeline = validate1214;
-var schema687 = { "type": "object", "additionalProperties": false, "required": ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "store": { "type": "object", "additionalProperties": false, "properties": { "id": { "type": "string" }, "refusal": { "type": "string" } } }, "generation": { "type": "string" }, "search": { "$ref": "#/$defs/Backlog" }, "history": { "$ref": "#/$defs/Backlog" }, "stream": { "type": "object", "additionalProperties": false, "required": ["entries", "bytes", "limitBytes"], "properties": { "entries": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "oldestAt": { "type": "string", "format": "date-time" }, "newestAt": { "type": "string", "format": "date-time" } } }, "memory": { "type": "object", "additionalProperties": false, "required": ["usedBytes", "warnings"], "properties": { "usedBytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "durability": { "type": "object", "additionalProperties": false, "required": ["evictionPolicy", "appendOnly", "warnings"], "properties": { "evictionPolicy": { "type": "string" }, "appendOnly": { "type": "boolean" }, "fsync": { "type": "string" }, "replicas": { "type": "object", "additionalProperties": false, "required": ["required", "known"], "properties": { "required": { "type": "integer", "minimum": 0 }, "known": { "type": "integer", "minimum": 0 } } }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "clock": { "type": "object", "additionalProperties": false, "required": ["offsetSeconds", "warnings"], "properties": { "offsetSeconds": { "type": "number" }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "settings": { "type": "object", "additionalProperties": false, "required": ["warnings"], "properties": { "warnings": { "type": "array", "items": { "type": "string" } } } }, "rebuild": { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "plans", "rejected"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejected": { "type": "integer", "minimum": 0 } } }, "relay": { "type": "object", "additionalProperties": false, "properties": { "waiting": { "type": "integer", "minimum": 0 }, "oldestAt": { "type": "string", "format": "date-time" }, "oldestAgeSeconds": { "type": "number", "minimum": 0 } } }, "broker": { "type": "object", "additionalProperties": false, "required": ["observedAt", "queues", "deadLetters"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "queues": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "messages"], "properties": { "name": { "type": "string" }, "messages": { "type": "integer", "minimum": 0 } } } }, "deadLetters": { "type": "integer", "minimum": 0 } } }, "deadLetters": { "type": "object", "additionalProperties": false, "required": ["stored", "bytes", "redriving"], "properties": { "stored": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "redriving": { "type": "integer", "minimum": 0 } } }, "pauses": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["process", "part", "reason", "since", "seenAt"], "properties": { "process": { "type": "string" }, "part": { "type": "string" }, "reason": { "type": "string" }, "since": { "type": "string", "format": "date-time" }, "seenAt": { "type": "string", "format": "date-time" } } } }, "historyLost": { "type": "object", "additionalProperties": false, "required": ["foundAt", "before"], "properties": { "foundAt": { "type": "string", "format": "date-time" }, "before": { "type": "string", "format": "date-time" } } }, "drift": { "type": "object", "additionalProperties": false, "required": ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "buckets": { "type": "integer", "minimum": 0 }, "plans": { "type": "integer", "minimum": 0 }, "documents": { "type": "integer", "minimum": 0 }, "behind": { "type": "integer", "minimum": 0 }, "repairs": { "type": "integer", "minimum": 0 } } } } };
-var schema691 = { "type": "string", "enum": ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
-var pattern176 = new RegExp("^[0-9]{1,16}$", "u");
-function validate1215(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPipeline = validate1271;
+var schema737 = { "type": "object", "additionalProperties": false, "required": ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "store": { "type": "object", "additionalProperties": false, "properties": { "id": { "type": "string" }, "refusal": { "type": "string" } } }, "generation": { "type": "string" }, "search": { "$ref": "#/$defs/Backlog" }, "history": { "$ref": "#/$defs/Backlog" }, "stream": { "type": "object", "additionalProperties": false, "required": ["entries", "bytes", "limitBytes"], "properties": { "entries": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "oldestAt": { "type": "string", "format": "date-time" }, "newestAt": { "type": "string", "format": "date-time" } } }, "memory": { "type": "object", "additionalProperties": false, "required": ["usedBytes", "warnings"], "properties": { "usedBytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "durability": { "type": "object", "additionalProperties": false, "required": ["evictionPolicy", "appendOnly", "warnings"], "properties": { "evictionPolicy": { "type": "string" }, "appendOnly": { "type": "boolean" }, "fsync": { "type": "string" }, "replicas": { "type": "object", "additionalProperties": false, "required": ["required", "known"], "properties": { "required": { "type": "integer", "minimum": 0 }, "known": { "type": "integer", "minimum": 0 } } }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "clock": { "type": "object", "additionalProperties": false, "required": ["offsetSeconds", "warnings"], "properties": { "offsetSeconds": { "type": "number" }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "settings": { "type": "object", "additionalProperties": false, "required": ["warnings"], "properties": { "warnings": { "type": "array", "items": { "type": "string" } } } }, "rebuild": { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "plans", "rejected"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejected": { "type": "integer", "minimum": 0 } } }, "relay": { "type": "object", "additionalProperties": false, "properties": { "waiting": { "type": "integer", "minimum": 0 }, "oldestAt": { "type": "string", "format": "date-time" }, "oldestAgeSeconds": { "type": "number", "minimum": 0 } } }, "broker": { "type": "object", "additionalProperties": false, "required": ["observedAt", "queues", "deadLetters"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "queues": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "messages"], "properties": { "name": { "type": "string" }, "messages": { "type": "integer", "minimum": 0 } } } }, "deadLetters": { "type": "integer", "minimum": 0 } } }, "deadLetters": { "type": "object", "additionalProperties": false, "required": ["stored", "bytes", "redriving"], "properties": { "stored": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "redriving": { "type": "integer", "minimum": 0 } } }, "pauses": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["process", "part", "reason", "since", "seenAt"], "properties": { "process": { "type": "string" }, "part": { "type": "string" }, "reason": { "type": "string" }, "since": { "type": "string", "format": "date-time" }, "seenAt": { "type": "string", "format": "date-time" } } } }, "historyLost": { "type": "object", "additionalProperties": false, "required": ["foundAt", "before"], "properties": { "foundAt": { "type": "string", "format": "date-time" }, "before": { "type": "string", "format": "date-time" } } }, "drift": { "type": "object", "additionalProperties": false, "required": ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "buckets": { "type": "integer", "minimum": 0 }, "plans": { "type": "integer", "minimum": 0 }, "documents": { "type": "integer", "minimum": 0 }, "behind": { "type": "integer", "minimum": 0 }, "repairs": { "type": "integer", "minimum": 0 } } } } };
+var schema741 = { "type": "string", "enum": ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
+var pattern190 = new RegExp("^[0-9]{1,16}$", "u");
+function validate1272(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9048,7 +9511,7 @@ function validate1215(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "pauses" }, message: "must have required property '" + "pauses" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema687.properties, key0)) {
+      if (!func3.call(schema737.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["observedAt", "store", "generation", "search", "history", "stream", "memory", "durability", "clock", "settings", "rebuild", "relay", "broker", "deadLetters", "pauses", "historyLost", "drift"] }, message: "must NOT have additional properties" });
       }
     }
@@ -9513,7 +9976,7 @@ function validate1215(data, { instancePath = "", parentData, parentDataProperty,
         if (data42.rebuildId !== undefined && func3.call(data42, "rebuildId")) {
           let data43 = data42.rebuildId;
           if (typeof data43 === "string") {
-            if (!pattern176.test(data43)) {
+            if (!pattern190.test(data43)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/rebuildId", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' });
             }
           } else {
@@ -9526,7 +9989,7 @@ function validate1215(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/state", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data44 === "wanted" || data44 === "filling" || data44 === "auditing" || data44 === "swapping" || data44 === "abandoning" || data44 === "ended")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/state", keyword: "enum", params: { allowedValues: schema691.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/state", keyword: "enum", params: { allowedValues: schema741.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data42.plans !== undefined && func3.call(data42, "plans")) {
@@ -9971,21 +10434,21 @@ function validate1215(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1215.errors = vErrors;
+  validate1272.errors = vErrors;
   return errors === 0;
 }
-function validate1214(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1271(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1215(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1215.errors : append(vErrors, validate1215.errors);
+  if (!validate1272(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1272.errors : append(vErrors, validate1272.errors);
     errors = vErrors.length;
   }
-  validate1214.errors = vErrors;
+  validate1271.errors = vErrors;
   return errors === 0;
 }
-var checkPlaces = validate1217;
-function validate289(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlaces = validate1274;
+function validate313(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10015,7 +10478,7 @@ function validate289(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 10 && func0(data0) < 5) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
         }
-        if (!pattern29.test(data0)) {
+        if (!pattern31.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
         }
       } else {
@@ -10094,10 +10557,10 @@ function validate289(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate289.errors = vErrors;
+  validate313.errors = vErrors;
   return errors === 0;
 }
-function validate1218(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1275(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10133,8 +10596,8 @@ function validate1218(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate289(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+            if (!validate313(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate313.errors : append(vErrors, validate313.errors);
               errors = vErrors.length;
             }
           }
@@ -10161,21 +10624,21 @@ function validate1218(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1218.errors = vErrors;
+  validate1275.errors = vErrors;
   return errors === 0;
 }
-function validate1217(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1274(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1218(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1218.errors : append(vErrors, validate1218.errors);
+  if (!validate1275(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1275.errors : append(vErrors, validate1275.errors);
     errors = vErrors.length;
   }
-  validate1217.errors = vErrors;
+  validate1274.errors = vErrors;
   return errors === 0;
 }
-var checkPlan = validate1221;
-function validate1222(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlan = validate1278;
+function validate1279(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10201,13 +10664,13 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "creationDate" }, message: "must have required property '" + "creationDate" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema18.properties, key0)) {
+      if (!func3.call(schema21.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "documents", "attributes", "premiums", "ehbShare", "offeredTo", "birthCost", "diabetesCost", "fractureCost", "benefits"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.planCostShares !== undefined && func3.call(data, "planCostShares")) {
-      if (!validate11(data.planCostShares, { instancePath: instancePath + "/planCostShares", parentData: data, parentDataProperty: "planCostShares", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate11.errors : append(vErrors, validate11.errors);
+      if (!validate14(data.planCostShares, { instancePath: instancePath + "/planCostShares", parentData: data, parentDataProperty: "planCostShares", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate14.errors : append(vErrors, validate14.errors);
         errors = vErrors.length;
       }
     }
@@ -10235,8 +10698,8 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data1)) {
           const len0 = data1.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate15(data1[i0], { instancePath: instancePath + "/linkedPlanServices/" + i0, parentData: data1, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate15.errors : append(vErrors, validate15.errors);
+            if (!validate18(data1[i0], { instancePath: instancePath + "/linkedPlanServices/" + i0, parentData: data1, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate18.errors : append(vErrors, validate18.errors);
               errors = vErrors.length;
             }
           }
@@ -10264,7 +10727,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
         if (data3.length < 2 && func0(data3) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data3)) {
+        if (!pattern7.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -10305,7 +10768,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
         if (data6.length < 2 && func0(data6) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data6)) {
+        if (!pattern7.test(data6)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -10319,7 +10782,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
       const _mark0 = errors;
       const _errs23 = errors;
       if (typeof data7 === "string") {
-        if (!pattern16.test(data7)) {
+        if (!pattern18.test(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -10330,7 +10793,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
       const _mark1 = errors;
       const _errs25 = errors;
       if (typeof data7 === "string") {
-        if (!pattern17.test(data7)) {
+        if (!pattern19.test(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -10340,7 +10803,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
       valid7 = valid7 || _valid2;
       const _mark2 = errors;
       if (!valid7) {
-        const _chosen0 = func91(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs22;
         if (vErrors !== null) {
           if (_errs22) {
@@ -10385,7 +10848,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
         if (data8.length < 2 && func0(data8) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planName", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern10.test(data8)) {
+        if (!pattern12.test(data8)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planName", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -10401,7 +10864,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
         if (data9.length < 2 && func0(data9) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern10.test(data9)) {
+        if (!pattern12.test(data9)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -10425,7 +10888,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
       let data11 = data.validFrom;
       if (typeof data11 === "string") {
-        if (!pattern17.test(data11)) {
+        if (!pattern19.test(data11)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/validFrom", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -10435,7 +10898,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
       let data12 = data.validTo;
       if (typeof data12 === "string") {
-        if (!pattern17.test(data12)) {
+        if (!pattern19.test(data12)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/validTo", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -10448,7 +10911,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
         if (data13.length > 2 && func0(data13) > 2) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "maxLength", params: { limit: 2 }, message: "must NOT have more than 2 characters" });
         }
-        if (!pattern22.test(data13)) {
+        if (!pattern24.test(data13)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "pattern", params: { pattern: "^[A-Z]{2}$" }, message: 'must match pattern "' + "^[A-Z]{2}$" + '"' });
         }
       } else {
@@ -10464,7 +10927,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
         if (data14.length < 2 && func0(data14) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data14)) {
+        if (!pattern7.test(data14)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -10480,7 +10943,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
         if (data15.length < 2 && func0(data15) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data15)) {
+        if (!pattern7.test(data15)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -10502,7 +10965,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
             if (func0(key1) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key1 });
             }
-            if (!pattern25.test(key1)) {
+            if (!pattern27.test(key1)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key1 });
             }
           } else {
@@ -10519,7 +10982,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
             if (data17.length > 2048 && func0(data17) > 2048) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "maxLength", params: { limit: 2048 }, message: "must NOT have more than 2048 characters" });
             }
-            if (!pattern26.test(data17)) {
+            if (!pattern28.test(data17)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "pattern", params: { pattern: "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" + '"' });
             }
           } else {
@@ -10545,7 +11008,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
             if (func0(key3) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key3 });
             }
-            if (!pattern25.test(key3)) {
+            if (!pattern27.test(key3)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key3 });
             }
           } else {
@@ -10565,7 +11028,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
             if (data19.length < 2 && func0(data19) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes/" + key4.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
             }
-            if (!pattern28.test(data19)) {
+            if (!pattern30.test(data19)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes/" + key4.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
             }
           } else {
@@ -10600,8 +11063,8 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data20)) {
           const len1 = data20.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate20(data20[i1], { instancePath: instancePath + "/premiums/" + i1, parentData: data20, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate20.errors : append(vErrors, validate20.errors);
+            if (!validate23(data20[i1], { instancePath: instancePath + "/premiums/" + i1, parentData: data20, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate23.errors : append(vErrors, validate23.errors);
               errors = vErrors.length;
             }
           }
@@ -10639,7 +11102,7 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data23 === "adults" || data23 === "children")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "enum", params: { allowedValues: schema18.properties.offeredTo.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "enum", params: { allowedValues: schema21.properties.offeredTo.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
@@ -10696,8 +11159,8 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data27)) {
           const len2 = data27.length;
           for (let i2 = 0;i2 < len2; i2++) {
-            if (!validate25(data27[i2], { instancePath: instancePath + "/benefits/" + i2, parentData: data27, parentDataProperty: i2, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate25.errors : append(vErrors, validate25.errors);
+            if (!validate28(data27[i2], { instancePath: instancePath + "/benefits/" + i2, parentData: data27, parentDataProperty: i2, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate28.errors : append(vErrors, validate28.errors);
               errors = vErrors.length;
             }
           }
@@ -10719,78 +11182,78 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1222.errors = vErrors;
+  validate1279.errors = vErrors;
   return errors === 0;
 }
-function validate1221(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1278(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1222(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1222.errors : append(vErrors, validate1222.errors);
+  if (!validate1279(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1279.errors : append(vErrors, validate1279.errors);
     errors = vErrors.length;
   }
-  validate1221.errors = vErrors;
+  validate1278.errors = vErrors;
   return errors === 0;
 }
-var checkPlanMerge = validate1228;
-function validate1228(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanMerge = validate1285;
+function validate1285(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {} else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1228.errors = vErrors;
+  validate1285.errors = vErrors;
   return errors === 0;
 }
-var checkPlanObject = validate1229;
-function validate1230(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanObject = validate1286;
+function validate1287(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
   const _errs1 = errors;
-  if (!validate77(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate77.errors : append(vErrors, validate77.errors);
+  if (!validate80(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate80.errors : append(vErrors, validate80.errors);
     errors = vErrors.length;
   }
   var _valid0 = _errs1 === errors;
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs2 = errors;
-  if (!validate15(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate15.errors : append(vErrors, validate15.errors);
+  if (!validate18(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate18.errors : append(vErrors, validate18.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs2 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   const _errs3 = errors;
-  if (!validate16(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate16.errors : append(vErrors, validate16.errors);
+  if (!validate19(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate19.errors : append(vErrors, validate19.errors);
     errors = vErrors.length;
   }
   var _valid2 = _errs3 === errors;
   valid0 = valid0 || _valid2;
   const _mark3 = errors;
   const _errs4 = errors;
-  if (!validate11(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate11.errors : append(vErrors, validate11.errors);
+  if (!validate14(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate14.errors : append(vErrors, validate14.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs4 === errors;
   valid0 = valid0 || _valid3;
   const _mark4 = errors;
   const _errs5 = errors;
-  if (!validate25(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate25.errors : append(vErrors, validate25.errors);
+  if (!validate28(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate28.errors : append(vErrors, validate28.errors);
     errors = vErrors.length;
   }
   var _valid4 = _errs5 === errors;
   valid0 = valid0 || _valid4;
   const _mark5 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4, _mark5]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4, _mark5]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -10815,22 +11278,22 @@ function validate1230(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
   }
-  validate1230.errors = vErrors;
+  validate1287.errors = vErrors;
   return errors === 0;
 }
-function validate1229(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1286(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1230(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1230.errors : append(vErrors, validate1230.errors);
+  if (!validate1287(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1287.errors : append(vErrors, validate1287.errors);
     errors = vErrors.length;
   }
-  validate1229.errors = vErrors;
+  validate1286.errors = vErrors;
   return errors === 0;
 }
-var checkPlanPage = validate1237;
-var schema587 = { "type": "object", "additionalProperties": false, "required": ["objectId", "_org", "planType", "creationDate", "revision", "etag"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "planType": { "type": "string" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "state": { "type": "string" }, "metalLevel": { "type": "string" }, "deductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "serviceCopay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "premium": { "$ref": "#/$defs/Amount" }, "yearWithoutCare": { "$ref": "#/$defs/Amount" }, "yearWithDiabetes": { "$ref": "#/$defs/Amount" }, "yearAtMost": { "$ref": "#/$defs/Amount" }, "plan": { "$ref": "#/$defs/Plan" }, "highlights": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string" } } } } };
-function validate281(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanPage = validate1294;
+var schema611 = { "type": "object", "additionalProperties": false, "required": ["objectId", "_org", "planType", "creationDate", "revision", "etag"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "planType": { "type": "string" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "state": { "type": "string" }, "metalLevel": { "type": "string" }, "deductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "serviceCopay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "premium": { "$ref": "#/$defs/Amount" }, "yearWithoutCare": { "$ref": "#/$defs/Amount" }, "yearWithDiabetes": { "$ref": "#/$defs/Amount" }, "yearAtMost": { "$ref": "#/$defs/Amount" }, "plan": { "$ref": "#/$defs/Plan" }, "highlights": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string" } } } } };
+function validate305(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10853,7 +11316,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "etag" }, message: "must have required property '" + "etag" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema587.properties, key0)) {
+      if (!func3.call(schema611.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "_org", "planType", "creationDate", "revision", "etag", "planName", "issuer", "planYear", "state", "metalLevel", "deductible", "outOfPocketLimit", "serviceCopay", "coinsurance", "deductibleApplies", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost", "plan", "highlights"] }, message: "must NOT have additional properties" });
       }
     }
@@ -10882,7 +11345,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
         if (data1.length < 2 && func0(data1) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data1)) {
+        if (!pattern7.test(data1)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -10901,7 +11364,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark0 = errors;
       const _errs14 = errors;
       if (typeof data3 === "string") {
-        if (!pattern16.test(data3)) {
+        if (!pattern18.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -10912,7 +11375,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark1 = errors;
       const _errs16 = errors;
       if (typeof data3 === "string") {
-        if (!pattern17.test(data3)) {
+        if (!pattern19.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -10922,7 +11385,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
       valid4 = valid4 || _valid1;
       const _mark2 = errors;
       if (!valid4) {
-        const _chosen0 = func91(data3, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data3, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs13;
         if (vErrors !== null) {
           if (_errs13) {
@@ -10975,7 +11438,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.etag !== undefined && func3.call(data, "etag")) {
       let data5 = data.etag;
       if (typeof data5 === "string") {
-        if (!pattern3.test(data5)) {
+        if (!pattern5.test(data5)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/etag", keyword: "pattern", params: { pattern: '^"[A-Za-z0-9._~-]{1,64}"$' }, message: 'must match pattern "' + '^"[A-Za-z0-9._~-]{1,64}"$' + '"' });
         }
       } else {
@@ -11065,7 +11528,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data15 === "no" || data15 === "first" || data15 === "also")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema82.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema85.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.premium !== undefined && func3.call(data, "premium")) {
@@ -11109,8 +11572,8 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.plan !== undefined && func3.call(data, "plan")) {
-      if (!validate77(data.plan, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate77.errors : append(vErrors, validate77.errors);
+      if (!validate80(data.plan, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate80.errors : append(vErrors, validate80.errors);
         errors = vErrors.length;
       }
     }
@@ -11160,10 +11623,10 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate281.errors = vErrors;
+  validate305.errors = vErrors;
   return errors === 0;
 }
-function validate1238(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1295(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11199,8 +11662,8 @@ function validate1238(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate281(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate281.errors : append(vErrors, validate281.errors);
+            if (!validate305(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate305.errors : append(vErrors, validate305.errors);
               errors = vErrors.length;
             }
           }
@@ -11730,21 +12193,198 @@ function validate1238(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1238.errors = vErrors;
+  validate1295.errors = vErrors;
   return errors === 0;
 }
-function validate1237(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1294(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1238(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1238.errors : append(vErrors, validate1238.errors);
+  if (!validate1295(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1295.errors : append(vErrors, validate1295.errors);
     errors = vErrors.length;
   }
-  validate1237.errors = vErrors;
+  validate1294.errors = vErrors;
   return errors === 0;
 }
-var checkPosition = validate1241;
-function validate1241(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanRevisionPage = validate1298;
+var schema666 = { "type": "string", "enum": ["create", "replace", "patch", "delete", "repair"] };
+function validate337(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.objectId === undefined || !func3.call(data, "objectId")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" });
+    }
+    if (data.revision === undefined || !func3.call(data, "revision")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "revision" }, message: "must have required property '" + "revision" + "'" });
+    }
+    if (data.operation === undefined || !func3.call(data, "operation")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "operation" }, message: "must have required property '" + "operation" + "'" });
+    }
+    if (data.at === undefined || !func3.call(data, "at")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "at" }, message: "must have required property '" + "at" + "'" });
+    }
+    if (data.actor === undefined || !func3.call(data, "actor")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "actor" }, message: "must have required property '" + "actor" + "'" });
+    }
+    if (data._org === undefined || !func3.call(data, "_org")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "_org" }, message: "must have required property '" + "_org" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "objectId" || key0 === "revision" || key0 === "operation" || key0 === "at" || key0 === "actor" || key0 === "statedByClient" || key0 === "_org")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "revision", "operation", "at", "actor", "statedByClient", "_org"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.objectId !== undefined && func3.call(data, "objectId")) {
+      let data0 = data.objectId;
+      if (typeof data0 === "string") {
+        if (data0.length > 128 && func0(data0) > 128) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "maxLength", params: { limit: 128 }, message: "must NOT have more than 128 characters" });
+        }
+        if (data0.length < 2 && func0(data0) < 1) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+        }
+        if (!pattern0.test(data0)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "pattern", params: { pattern: "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" }, message: 'must match pattern "' + "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.revision !== undefined && func3.call(data, "revision")) {
+      let data1 = data.revision;
+      if (!(typeof data1 == "number" && (!(data1 % 1) && !isNaN(data1)) && isFinite(data1))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data1 == "number" && isFinite(data1)) {
+        if (data1 > 9007199254740991 || isNaN(data1)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "maximum", params: { comparison: "<=", limit: 9007199254740991 }, message: "must be <= 9007199254740991" });
+        }
+        if (data1 < 1 || isNaN(data1)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
+        }
+      }
+    }
+    if (data.operation !== undefined && func3.call(data, "operation")) {
+      let data2 = data.operation;
+      if (typeof data2 !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+      if (!(data2 === "create" || data2 === "replace" || data2 === "patch" || data2 === "delete" || data2 === "repair")) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema666.enum }, message: "must be equal to one of the allowed values" });
+      }
+    }
+    if (data.at !== undefined && func3.call(data, "at")) {
+      let data3 = data.at;
+      if (typeof data3 === "string") {
+        if (!formats4.validate(data3)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/at", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/at", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.actor !== undefined && func3.call(data, "actor")) {
+      if (typeof data.actor !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/actor", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.statedByClient !== undefined && func3.call(data, "statedByClient")) {
+      if (!validate327(data.statedByClient, { instancePath: instancePath + "/statedByClient", parentData: data, parentDataProperty: "statedByClient", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate327.errors : append(vErrors, validate327.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data._org !== undefined && func3.call(data, "_org")) {
+      if (typeof data._org !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate337.errors = vErrors;
+  return errors === 0;
+}
+function validate1299(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.items === undefined || !func3.call(data, "items")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "items" || key0 === "cursor")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["items", "cursor"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.items !== undefined && func3.call(data, "items")) {
+      let data0 = data.items;
+      const _errs4 = errors;
+      let valid1 = true;
+      const _errs5 = errors;
+      if (Array.isArray(data0)) {
+        if (data0.length < 101) {
+          errors = (vErrors ??= []).push({});
+        }
+      }
+      var _valid0 = _errs5 === errors;
+      errors = _errs4;
+      if (vErrors !== null) {
+        if (_errs4) {
+          vErrors.length = _errs4;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs6 = errors;
+        if (Array.isArray(data0)) {
+          const len0 = data0.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            if (!validate337(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate337.errors : append(vErrors, validate337.errors);
+              errors = vErrors.length;
+            }
+          }
+        }
+        var _valid0 = _errs6 === errors;
+        valid1 = _valid0;
+      }
+      if (!valid1) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+      }
+      if (Array.isArray(data0)) {
+        if (data0.length > 100) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "maxItems", params: { limit: 100 }, message: "must NOT have more than 100 items" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+    if (data.cursor !== undefined && func3.call(data, "cursor")) {
+      if (typeof data.cursor !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/cursor", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate1299.errors = vErrors;
+  return errors === 0;
+}
+function validate1298(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1299(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1299.errors : append(vErrors, validate1299.errors);
+    errors = vErrors.length;
+  }
+  validate1298.errors = vErrors;
+  return errors === 0;
+}
+var checkPosition = validate1302;
+function validate1302(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -11754,11 +12394,11 @@ function validate1241(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1241.errors = vErrors;
+  validate1302.errors = vErrors;
   return errors === 0;
 }
-var checkPrefer = validate1138;
-function validate1138(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPrefer = validate1187;
+function validate1187(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -11768,12 +12408,12 @@ function validate1138(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1138.errors = vErrors;
+  validate1187.errors = vErrors;
   return errors === 0;
 }
-var checkProblem = validate1242;
+var checkProblem = validate1303;
 var formats0 = require_formats().fullFormats.uri;
-function validate97(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate121(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11817,10 +12457,10 @@ function validate97(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate97.errors = vErrors;
+  validate121.errors = vErrors;
   return errors === 0;
 }
-function validate1243(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1304(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11918,7 +12558,7 @@ function validate1243(data, { instancePath = "", parentData, parentDataProperty,
                 if (data8.length < 10 && func0(data8) < 5) {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/counties/" + i0 + "/county", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
                 }
-                if (!pattern29.test(data8)) {
+                if (!pattern31.test(data8)) {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/counties/" + i0 + "/county", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
                 }
               } else {
@@ -11948,8 +12588,8 @@ function validate1243(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data11)) {
         const len1 = data11.length;
         for (let i1 = 0;i1 < len1; i1++) {
-          if (!validate97(data11[i1], { instancePath: instancePath + "/errors/" + i1, parentData: data11, parentDataProperty: i1, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate97.errors : append(vErrors, validate97.errors);
+          if (!validate121(data11[i1], { instancePath: instancePath + "/errors/" + i1, parentData: data11, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate121.errors : append(vErrors, validate121.errors);
             errors = vErrors.length;
           }
         }
@@ -11960,25 +12600,25 @@ function validate1243(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1243.errors = vErrors;
+  validate1304.errors = vErrors;
   return errors === 0;
 }
-function validate1242(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1303(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1243(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1243.errors : append(vErrors, validate1243.errors);
+  if (!validate1304(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1304.errors : append(vErrors, validate1304.errors);
     errors = vErrors.length;
   }
-  validate1242.errors = vErrors;
+  validate1303.errors = vErrors;
   return errors === 0;
 }
-var checkQuote = validate1246;
-var schema378 = { "type": "object", "additionalProperties": false, "required": ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "months": { "type": "integer", "format": "int32", "minimum": 1, "maximum": 12 }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "state": { "type": "string" }, "needsZipCode": { "type": "boolean" }, "source": { "$ref": "#/$defs/PlanSource" }, "subsidy": { "$ref": "#/$defs/Subsidy" }, "people": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["program", "isQuoted"], "properties": { "program": { "$ref": "#/$defs/Program" }, "isQuoted": { "type": "boolean" }, "hasAffordableOffer": { "type": "boolean" } } } }, "familyTier": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/QuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "picks": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["lowest", "item"], "properties": { "lowest": { "type": "array", "items": { "type": "string", "enum": ["yearlyCost", "netPremium", "worstCase", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "isReducedSilver": { "type": "boolean" }, "item": { "$ref": "#/$defs/QuoteItem" } } } } }, "byIncome": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/PlanByIncome" } } }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "facets": { "type": "object", "additionalProperties": false, "required": ["metalLevel", "planType", "issuer", "features"], "properties": { "metalLevel": { "$ref": "#/$defs/FacetValues" }, "planType": { "$ref": "#/$defs/FacetValues" }, "issuer": { "$ref": "#/$defs/FacetValues" }, "features": { "$ref": "#/$defs/FacetValues" } } }, "careYears": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "label", "care"], "properties": { "name": { "type": "string" }, "label": { "type": "string" }, "care": { "type": "array", "items": { "$ref": "#/$defs/Care" } } } } }, "defaultPrices": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["service", "name", "price"], "properties": { "service": { "type": "string" }, "name": { "type": "string" }, "price": { "$ref": "#/$defs/Dollars" } } } }, "renewal": { "$ref": "#/$defs/Renewal" }, "previousPlans": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "variantNames": { "type": "array", "items": { "type": "string" } }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
-var schema315 = { "type": "string", "enum": ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
-var schema380 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], "properties": { "status": { "$ref": "#/$defs/SubsidyStatus" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "detail": { "type": "string" }, "credit": { "$ref": "#/$defs/Dollars" }, "benchmark": { "$ref": "#/$defs/Dollars" }, "benchmarkPlan": { "type": "string" }, "silverPlanCount": { "type": "integer", "format": "int32" }, "issuerCount": { "type": "integer", "format": "int32" }, "povertyLine": { "$ref": "#/$defs/Dollars" }, "povertyPercent": { "type": "integer", "format": "int32" }, "incomeFloor": { "$ref": "#/$defs/Dollars" }, "isCoverageGap": { "$ref": "#/$defs/IsCoverageGap" }, "incomeLimit": { "$ref": "#/$defs/Dollars" }, "applicablePercentage": { "type": "number" }, "yearlyContribution": { "$ref": "#/$defs/Dollars" }, "monthlyContribution": { "$ref": "#/$defs/Dollars" }, "silverVariant": { "type": "string" }, "silverVariantLabel": { "type": "string" }, "steps": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["code", "text", "source"], "properties": { "code": { "type": "string" }, "text": { "type": "string" }, "values": { "$ref": "#/$defs/TextValues" }, "source": { "type": "string" } } } } } };
-var schema381 = { "type": "string", "enum": ["estimated", "income-too-low", "income-too-high", "other-program", "unknown-year", "unknown-state", "no-benchmark", "not-eligible"] };
-function validate200(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkQuote = validate1307;
+var schema402 = { "type": "object", "additionalProperties": false, "required": ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "months": { "type": "integer", "format": "int32", "minimum": 1, "maximum": 12 }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "state": { "type": "string" }, "needsZipCode": { "type": "boolean" }, "source": { "$ref": "#/$defs/PlanSource" }, "subsidy": { "$ref": "#/$defs/Subsidy" }, "people": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["program", "isQuoted"], "properties": { "program": { "$ref": "#/$defs/Program" }, "isQuoted": { "type": "boolean" }, "hasAffordableOffer": { "type": "boolean" } } } }, "familyTier": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/QuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "picks": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["lowest", "item"], "properties": { "lowest": { "type": "array", "items": { "type": "string", "enum": ["yearlyCost", "netPremium", "worstCase", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "isReducedSilver": { "type": "boolean" }, "item": { "$ref": "#/$defs/QuoteItem" } } } } }, "byIncome": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/PlanByIncome" } } }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "facets": { "type": "object", "additionalProperties": false, "required": ["metalLevel", "planType", "issuer", "features"], "properties": { "metalLevel": { "$ref": "#/$defs/FacetValues" }, "planType": { "$ref": "#/$defs/FacetValues" }, "issuer": { "$ref": "#/$defs/FacetValues" }, "features": { "$ref": "#/$defs/FacetValues" } } }, "careYears": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "label", "care"], "properties": { "name": { "type": "string" }, "label": { "type": "string" }, "care": { "type": "array", "items": { "$ref": "#/$defs/Care" } } } } }, "defaultPrices": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["service", "name", "price"], "properties": { "service": { "type": "string" }, "name": { "type": "string" }, "price": { "$ref": "#/$defs/Dollars" } } } }, "renewal": { "$ref": "#/$defs/Renewal" }, "previousPlans": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "variantNames": { "type": "array", "items": { "type": "string" } }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
+var schema339 = { "type": "string", "enum": ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
+var schema404 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], "properties": { "status": { "$ref": "#/$defs/SubsidyStatus" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "detail": { "type": "string" }, "credit": { "$ref": "#/$defs/Dollars" }, "benchmark": { "$ref": "#/$defs/Dollars" }, "benchmarkPlan": { "type": "string" }, "silverPlanCount": { "type": "integer", "format": "int32" }, "issuerCount": { "type": "integer", "format": "int32" }, "povertyLine": { "$ref": "#/$defs/Dollars" }, "povertyPercent": { "type": "integer", "format": "int32" }, "incomeFloor": { "$ref": "#/$defs/Dollars" }, "isCoverageGap": { "$ref": "#/$defs/IsCoverageGap" }, "incomeLimit": { "$ref": "#/$defs/Dollars" }, "applicablePercentage": { "type": "number" }, "yearlyContribution": { "$ref": "#/$defs/Dollars" }, "monthlyContribution": { "$ref": "#/$defs/Dollars" }, "silverVariant": { "type": "string" }, "silverVariantLabel": { "type": "string" }, "steps": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["code", "text", "source"], "properties": { "code": { "type": "string" }, "text": { "type": "string" }, "values": { "$ref": "#/$defs/TextValues" }, "source": { "type": "string" } } } } } };
+var schema405 = { "type": "string", "enum": ["estimated", "income-too-low", "income-too-high", "other-program", "unknown-year", "unknown-state", "no-benchmark", "not-eligible"] };
+function validate224(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11998,7 +12638,7 @@ function validate200(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "steps" }, message: "must have required property '" + "steps" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema380.properties, key0)) {
+      if (!func3.call(schema404.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "reason", "detail", "credit", "benchmark", "benchmarkPlan", "silverPlanCount", "issuerCount", "povertyLine", "povertyPercent", "incomeFloor", "isCoverageGap", "incomeLimit", "applicablePercentage", "yearlyContribution", "monthlyContribution", "silverVariant", "silverVariantLabel", "steps"] }, message: "must NOT have additional properties" });
       }
     }
@@ -12008,7 +12648,7 @@ function validate200(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "estimated" || data0 === "income-too-low" || data0 === "income-too-high" || data0 === "other-program" || data0 === "unknown-year" || data0 === "unknown-state" || data0 === "no-benchmark" || data0 === "not-eligible")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "enum", params: { allowedValues: schema381.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "enum", params: { allowedValues: schema405.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -12017,7 +12657,7 @@ function validate200(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "undeclared-market" || data1 === "missing-plan" || data1 === "no-silver-plan" || data1 === "no-dental-plan" || data1 === "needs-zip-code" || data1 === "unknown-rate" || data1 === "unknown-ehb-share" || data1 === "unknown-child-dental")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason", keyword: "enum", params: { allowedValues: schema291.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason", keyword: "enum", params: { allowedValues: schema315.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.detail !== undefined && func3.call(data, "detail")) {
@@ -12191,7 +12831,7 @@ function validate200(data, { instancePath = "", parentData, parentDataProperty, 
                 for (const key2 of Object.keys(data22)) {
                   let data23 = data22[key2];
                   if (typeof data23 !== "string" && !(typeof data23 == "number" && isFinite(data23))) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/steps/" + i0 + "/values/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema293.additionalProperties.type }, message: "must be string,number" });
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/steps/" + i0 + "/values/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema317.additionalProperties.type }, message: "must be string,number" });
                   }
                 }
               } else {
@@ -12214,12 +12854,12 @@ function validate200(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate200.errors = vErrors;
+  validate224.errors = vErrors;
   return errors === 0;
 }
-var schema393 = { "type": "object", "additionalProperties": false, "required": ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "variant": { "type": "string" }, "variantLabel": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "months": { "type": "integer", "format": "int32", "minimum": 1, "maximum": 11 }, "careCost": { "$ref": "#/$defs/Dollars" }, "careCostParts": { "type": "object", "additionalProperties": false, "required": ["deductible", "copay", "coinsurance", "notCovered"], "properties": { "deductible": { "$ref": "#/$defs/Dollars" }, "copay": { "$ref": "#/$defs/Dollars" }, "coinsurance": { "$ref": "#/$defs/Dollars" }, "notCovered": { "$ref": "#/$defs/Dollars" } } }, "yearlyCost": { "$ref": "#/$defs/Dollars" }, "careCostAtLeast": { "$ref": "#/$defs/Dollars" }, "yearlyCostAtLeast": { "$ref": "#/$defs/Dollars" }, "expectedCareCost": { "$ref": "#/$defs/ExpectedCareCost" }, "expectedYearlyCost": { "$ref": "#/$defs/ExpectedYearlyCost" }, "badYearCost": { "$ref": "#/$defs/BadYearCost" }, "drugs": { "type": "array", "items": { "$ref": "#/$defs/QuotedDrug" } }, "hasDrugList": { "type": "boolean" }, "drugListDate": { "type": "string" }, "worstCase": { "$ref": "#/$defs/Dollars" }, "uncoveredCost": { "$ref": "#/$defs/Dollars" }, "deductible": { "$ref": "#/$defs/Dollars" }, "deductiblePerPerson": { "$ref": "#/$defs/Dollars" }, "drugDeductible": { "$ref": "#/$defs/Dollars" }, "drugDeductiblePerPerson": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimitPerPerson": { "$ref": "#/$defs/Dollars" }, "isHsaEligible": { "type": "boolean" }, "isStandardized": { "type": "boolean" }, "needsReferral": { "type": "boolean" }, "hasChildDental": { "type": "boolean" }, "hasAdultDental": { "type": "boolean" }, "documents": { "$ref": "#/$defs/Documents" }, "services": { "$ref": "#/$defs/QuotedServices" }, "notes": { "type": "array", "items": { "$ref": "#/$defs/Note" } } } };
-var schema355 = { "type": "object", "additionalProperties": false, "required": ["person", "rxcui", "coverage"], "properties": { "person": { "type": "integer", "format": "int32" }, "rxcui": { "type": "string" }, "name": { "type": "string" }, "coverage": { "type": "string", "enum": ["listed", "generic-listed", "not-listed", "unknown"] }, "alternative": { "type": "object", "additionalProperties": false, "required": ["rxcui"], "properties": { "rxcui": { "type": "string" }, "name": { "type": "string" } } }, "listedAs": { "type": "string" }, "tier": { "type": "string" }, "service": { "type": "string" }, "needsPriorAuthorization": { "type": "boolean" }, "needsStepTherapy": { "type": "boolean" }, "hasQuantityLimit": { "type": "boolean" }, "cost": { "$ref": "#/$defs/Dollars" }, "costUnknownReason": { "type": "string", "enum": ["needs-price", "needs-generic-price", "unknown-tier", "unknown-cost-sharing", "unknown-coverage"] }, "estimatedCost": { "$ref": "#/$defs/Dollars" }, "firstMonthCost": { "$ref": "#/$defs/Dollars" }, "estimate": { "type": "object", "additionalProperties": false, "required": ["price", "priceSource", "isServiceAssumed"], "properties": { "price": { "$ref": "#/$defs/Dollars" }, "priceSource": { "type": "string", "enum": ["request", "typical", "typical-specialty"] }, "service": { "type": "string" }, "isServiceAssumed": { "type": "boolean" }, "otherService": { "type": "string" }, "otherCost": { "$ref": "#/$defs/Dollars" }, "insulinCap": { "$ref": "#/$defs/Dollars" } } } } };
-function validate203(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema417 = { "type": "object", "additionalProperties": false, "required": ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "variant": { "type": "string" }, "variantLabel": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "months": { "type": "integer", "format": "int32", "minimum": 1, "maximum": 11 }, "careCost": { "$ref": "#/$defs/Dollars" }, "careCostParts": { "type": "object", "additionalProperties": false, "required": ["deductible", "copay", "coinsurance", "notCovered"], "properties": { "deductible": { "$ref": "#/$defs/Dollars" }, "copay": { "$ref": "#/$defs/Dollars" }, "coinsurance": { "$ref": "#/$defs/Dollars" }, "notCovered": { "$ref": "#/$defs/Dollars" } } }, "yearlyCost": { "$ref": "#/$defs/Dollars" }, "careCostAtLeast": { "$ref": "#/$defs/Dollars" }, "yearlyCostAtLeast": { "$ref": "#/$defs/Dollars" }, "expectedCareCost": { "$ref": "#/$defs/ExpectedCareCost" }, "expectedYearlyCost": { "$ref": "#/$defs/ExpectedYearlyCost" }, "badYearCost": { "$ref": "#/$defs/BadYearCost" }, "drugs": { "type": "array", "items": { "$ref": "#/$defs/QuotedDrug" } }, "hasDrugList": { "type": "boolean" }, "drugListDate": { "type": "string" }, "worstCase": { "$ref": "#/$defs/Dollars" }, "uncoveredCost": { "$ref": "#/$defs/Dollars" }, "deductible": { "$ref": "#/$defs/Dollars" }, "deductiblePerPerson": { "$ref": "#/$defs/Dollars" }, "drugDeductible": { "$ref": "#/$defs/Dollars" }, "drugDeductiblePerPerson": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimitPerPerson": { "$ref": "#/$defs/Dollars" }, "isHsaEligible": { "type": "boolean" }, "isStandardized": { "type": "boolean" }, "needsReferral": { "type": "boolean" }, "hasChildDental": { "type": "boolean" }, "hasAdultDental": { "type": "boolean" }, "documents": { "$ref": "#/$defs/Documents" }, "services": { "$ref": "#/$defs/QuotedServices" }, "notes": { "type": "array", "items": { "$ref": "#/$defs/Note" } } } };
+var schema379 = { "type": "object", "additionalProperties": false, "required": ["person", "rxcui", "coverage"], "properties": { "person": { "type": "integer", "format": "int32" }, "rxcui": { "type": "string" }, "name": { "type": "string" }, "coverage": { "type": "string", "enum": ["listed", "generic-listed", "not-listed", "unknown"] }, "alternative": { "type": "object", "additionalProperties": false, "required": ["rxcui"], "properties": { "rxcui": { "type": "string" }, "name": { "type": "string" } } }, "listedAs": { "type": "string" }, "tier": { "type": "string" }, "service": { "type": "string" }, "needsPriorAuthorization": { "type": "boolean" }, "needsStepTherapy": { "type": "boolean" }, "hasQuantityLimit": { "type": "boolean" }, "cost": { "$ref": "#/$defs/Dollars" }, "costUnknownReason": { "type": "string", "enum": ["needs-price", "needs-generic-price", "unknown-tier", "unknown-cost-sharing", "unknown-coverage"] }, "estimatedCost": { "$ref": "#/$defs/Dollars" }, "firstMonthCost": { "$ref": "#/$defs/Dollars" }, "estimate": { "type": "object", "additionalProperties": false, "required": ["price", "priceSource", "isServiceAssumed"], "properties": { "price": { "$ref": "#/$defs/Dollars" }, "priceSource": { "type": "string", "enum": ["request", "typical", "typical-specialty"] }, "service": { "type": "string" }, "isServiceAssumed": { "type": "boolean" }, "otherService": { "type": "string" }, "otherCost": { "$ref": "#/$defs/Dollars" }, "insulinCap": { "$ref": "#/$defs/Dollars" } } } } };
+function validate227(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -12233,7 +12873,7 @@ function validate203(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "coverage" }, message: "must have required property '" + "coverage" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema355.properties, key0)) {
+      if (!func3.call(schema379.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["person", "rxcui", "name", "coverage", "alternative", "listedAs", "tier", "service", "needsPriorAuthorization", "needsStepTherapy", "hasQuantityLimit", "cost", "costUnknownReason", "estimatedCost", "firstMonthCost", "estimate"] }, message: "must NOT have additional properties" });
       }
     }
@@ -12264,7 +12904,7 @@ function validate203(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/coverage", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data3 === "listed" || data3 === "generic-listed" || data3 === "not-listed" || data3 === "unknown")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/coverage", keyword: "enum", params: { allowedValues: schema355.properties.coverage.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/coverage", keyword: "enum", params: { allowedValues: schema379.properties.coverage.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.alternative !== undefined && func3.call(data, "alternative")) {
@@ -12338,7 +12978,7 @@ function validate203(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/costUnknownReason", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data14 === "needs-price" || data14 === "needs-generic-price" || data14 === "unknown-tier" || data14 === "unknown-cost-sharing" || data14 === "unknown-coverage")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/costUnknownReason", keyword: "enum", params: { allowedValues: schema355.properties.costUnknownReason.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/costUnknownReason", keyword: "enum", params: { allowedValues: schema379.properties.costUnknownReason.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.estimatedCost !== undefined && func3.call(data, "estimatedCost")) {
@@ -12394,7 +13034,7 @@ function validate203(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/estimate/priceSource", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data19 === "request" || data19 === "typical" || data19 === "typical-specialty")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/estimate/priceSource", keyword: "enum", params: { allowedValues: schema355.properties.estimate.properties.priceSource.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/estimate/priceSource", keyword: "enum", params: { allowedValues: schema379.properties.estimate.properties.priceSource.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data17.service !== undefined && func3.call(data17, "service")) {
@@ -12439,10 +13079,10 @@ function validate203(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate203.errors = vErrors;
+  validate227.errors = vErrors;
   return errors === 0;
 }
-function validate202(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate226(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -12468,7 +13108,7 @@ function validate202(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "hasAdultDental" }, message: "must have required property '" + "hasAdultDental" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema393.properties, key0)) {
+      if (!func3.call(schema417.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "variant", "variantLabel", "premium", "credit", "netPremium", "months", "careCost", "careCostParts", "yearlyCost", "careCostAtLeast", "yearlyCostAtLeast", "expectedCareCost", "expectedYearlyCost", "badYearCost", "drugs", "hasDrugList", "drugListDate", "worstCase", "uncoveredCost", "deductible", "deductiblePerPerson", "drugDeductible", "drugDeductiblePerPerson", "outOfPocketLimit", "outOfPocketLimitPerPerson", "isHsaEligible", "isStandardized", "needsReferral", "hasChildDental", "hasAdultDental", "documents", "services", "notes"] }, message: "must NOT have additional properties" });
       }
     }
@@ -12693,8 +13333,8 @@ function validate202(data, { instancePath = "", parentData, parentDataProperty, 
       if (Array.isArray(data23)) {
         const len0 = data23.length;
         for (let i0 = 0;i0 < len0; i0++) {
-          if (!validate203(data23[i0], { instancePath: instancePath + "/drugs/" + i0, parentData: data23, parentDataProperty: i0, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate203.errors : append(vErrors, validate203.errors);
+          if (!validate227(data23[i0], { instancePath: instancePath + "/drugs/" + i0, parentData: data23, parentDataProperty: i0, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate227.errors : append(vErrors, validate227.errors);
             errors = vErrors.length;
           }
         }
@@ -12832,7 +13472,7 @@ function validate202(data, { instancePath = "", parentData, parentDataProperty, 
             if (func0(key2) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key2 });
             }
-            if (!pattern25.test(key2)) {
+            if (!pattern27.test(key2)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key2 });
             }
           } else {
@@ -12849,7 +13489,7 @@ function validate202(data, { instancePath = "", parentData, parentDataProperty, 
             if (data41.length > 2048 && func0(data41) > 2048) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "maxLength", params: { limit: 2048 }, message: "must NOT have more than 2048 characters" });
             }
-            if (!pattern26.test(data41)) {
+            if (!pattern28.test(data41)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "pattern", params: { pattern: "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" + '"' });
             }
           } else {
@@ -12861,8 +13501,8 @@ function validate202(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.services !== undefined && func3.call(data, "services")) {
-      if (!validate205(data.services, { instancePath: instancePath + "/services", parentData: data, parentDataProperty: "services", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate205.errors : append(vErrors, validate205.errors);
+      if (!validate229(data.services, { instancePath: instancePath + "/services", parentData: data, parentDataProperty: "services", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate229.errors : append(vErrors, validate229.errors);
         errors = vErrors.length;
       }
     }
@@ -12871,8 +13511,8 @@ function validate202(data, { instancePath = "", parentData, parentDataProperty, 
       if (Array.isArray(data43)) {
         const len1 = data43.length;
         for (let i1 = 0;i1 < len1; i1++) {
-          if (!validate149(data43[i1], { instancePath: instancePath + "/notes/" + i1, parentData: data43, parentDataProperty: i1, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
+          if (!validate173(data43[i1], { instancePath: instancePath + "/notes/" + i1, parentData: data43, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate173.errors : append(vErrors, validate173.errors);
             errors = vErrors.length;
           }
         }
@@ -12883,11 +13523,11 @@ function validate202(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate202.errors = vErrors;
+  validate226.errors = vErrors;
   return errors === 0;
 }
-var schema431 = { "type": "object", "additionalProperties": false, "required": ["from", "isCurrent", "status", "programs", "silverVariant", "prices"], "properties": { "from": { "$ref": "#/$defs/Dollars" }, "to": { "$ref": "#/$defs/Dollars" }, "isCurrent": { "type": "boolean" }, "status": { "$ref": "#/$defs/SubsidyStatus" }, "hasCredit": { "type": "boolean" }, "isCoverageGap": { "$ref": "#/$defs/IsCoverageGap" }, "hasAffordableOffer": { "type": "boolean" }, "programs": { "type": "array", "items": { "$ref": "#/$defs/Program" } }, "silverVariant": { "type": "string" }, "deductible": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "prices": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["income"], "properties": { "income": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" } } } } } };
-function validate211(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema455 = { "type": "object", "additionalProperties": false, "required": ["from", "isCurrent", "status", "programs", "silverVariant", "prices"], "properties": { "from": { "$ref": "#/$defs/Dollars" }, "to": { "$ref": "#/$defs/Dollars" }, "isCurrent": { "type": "boolean" }, "status": { "$ref": "#/$defs/SubsidyStatus" }, "hasCredit": { "type": "boolean" }, "isCoverageGap": { "$ref": "#/$defs/IsCoverageGap" }, "hasAffordableOffer": { "type": "boolean" }, "programs": { "type": "array", "items": { "$ref": "#/$defs/Program" } }, "silverVariant": { "type": "string" }, "deductible": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "prices": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["income"], "properties": { "income": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" } } } } } };
+function validate235(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -12910,7 +13550,7 @@ function validate211(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "prices" }, message: "must have required property '" + "prices" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema431.properties, key0)) {
+      if (!func3.call(schema455.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["from", "to", "isCurrent", "status", "hasCredit", "isCoverageGap", "hasAffordableOffer", "programs", "silverVariant", "deductible", "outOfPocketLimit", "prices"] }, message: "must NOT have additional properties" });
       }
     }
@@ -12945,7 +13585,7 @@ function validate211(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data3 === "estimated" || data3 === "income-too-low" || data3 === "income-too-high" || data3 === "other-program" || data3 === "unknown-year" || data3 === "unknown-state" || data3 === "no-benchmark" || data3 === "not-eligible")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "enum", params: { allowedValues: schema381.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "enum", params: { allowedValues: schema405.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.hasCredit !== undefined && func3.call(data, "hasCredit")) {
@@ -12973,7 +13613,7 @@ function validate211(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/programs/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data8 === "none" || data8 === "medicaid" || data8 === "medicaid-or-chip" || data8 === "medicare" || data8 === "state-program")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/programs/" + i0, keyword: "enum", params: { allowedValues: schema315.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/programs/" + i0, keyword: "enum", params: { allowedValues: schema339.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -13061,10 +13701,10 @@ function validate211(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate211.errors = vErrors;
+  validate235.errors = vErrors;
   return errors === 0;
 }
-function validate210(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate234(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13114,8 +13754,8 @@ function validate210(data, { instancePath = "", parentData, parentDataProperty, 
       if (Array.isArray(data5)) {
         const len0 = data5.length;
         for (let i0 = 0;i0 < len0; i0++) {
-          if (!validate211(data5[i0], { instancePath: instancePath + "/ranges/" + i0, parentData: data5, parentDataProperty: i0, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate211.errors : append(vErrors, validate211.errors);
+          if (!validate235(data5[i0], { instancePath: instancePath + "/ranges/" + i0, parentData: data5, parentDataProperty: i0, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
             errors = vErrors.length;
           }
         }
@@ -13126,10 +13766,10 @@ function validate210(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate210.errors = vErrors;
+  validate234.errors = vErrors;
   return errors === 0;
 }
-function validate161(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate185(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13147,7 +13787,7 @@ function validate161(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length > 64 && func0(data0) > 64) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/service", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
         }
-        if (!pattern37.test(data0)) {
+        if (!pattern39.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/service", keyword: "pattern", params: { pattern: "^[a-z0-9][a-z0-9-]*$" }, message: 'must match pattern "' + "^[a-z0-9][a-z0-9-]*$" + '"' });
         }
       } else {
@@ -13198,11 +13838,11 @@ function validate161(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate161.errors = vErrors;
+  validate185.errors = vErrors;
   return errors === 0;
 }
-var schema447 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "previous", "alternatives", "notes"], "properties": { "status": { "type": "string", "enum": ["same-plan", "other-plan", "other-insurer", "unknown-premium", "ended", "not-stored", "not-offered", "needs-zip-code", "ambiguous"] }, "detail": { "type": "string" }, "hasInsurerLeft": { "type": "boolean" }, "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "expectedCareCost": { "$ref": "#/$defs/ExpectedCareCost" }, "expectedYearlyCost": { "$ref": "#/$defs/ExpectedYearlyCost" }, "badYearCost": { "$ref": "#/$defs/BadYearCost" }, "item": { "$ref": "#/$defs/QuoteItem" }, "alternatives": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["rules", "isBestChoice", "item"], "properties": { "rules": { "type": "array", "items": { "type": "string", "enum": ["similar", "similarOfSameInsurer", "similarOfAnotherInsurer", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "isBestChoice": { "type": "boolean" }, "item": { "$ref": "#/$defs/QuoteItem" }, "monthlySaving": { "type": "number" }, "yearlySaving": { "type": "number" } } } } }, "previous": { "type": "object", "additionalProperties": false, "required": ["planYear", "objectId"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "variant": { "type": "string" }, "planType": { "type": "string" }, "isHsaEligible": { "type": "boolean" }, "deductible": { "$ref": "#/$defs/Dollars" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "subsidy": { "$ref": "#/$defs/Subsidy" } } }, "carriedOver": { "type": "object", "additionalProperties": false, "properties": { "tribalMembers": { "type": "array", "items": { "type": "integer", "format": "int32" } }, "withoutProgram": { "type": "array", "items": { "type": "integer", "format": "int32" } }, "hasCatastrophicExemption": { "type": "boolean" } } }, "drugs": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["change", "previous", "next"], "properties": { "change": { "type": "string", "enum": ["loses-coverage", "gains-coverage", "other-tier", "new-restriction", "none", "unknown"] }, "previous": { "$ref": "#/$defs/QuotedDrug" }, "next": { "$ref": "#/$defs/QuotedDrug" } } } }, "notes": { "type": "array", "items": { "$ref": "#/$defs/Note" } } } };
-function validate215(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema471 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "previous", "alternatives", "notes"], "properties": { "status": { "type": "string", "enum": ["same-plan", "other-plan", "other-insurer", "unknown-premium", "ended", "not-stored", "not-offered", "needs-zip-code", "ambiguous"] }, "detail": { "type": "string" }, "hasInsurerLeft": { "type": "boolean" }, "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "expectedCareCost": { "$ref": "#/$defs/ExpectedCareCost" }, "expectedYearlyCost": { "$ref": "#/$defs/ExpectedYearlyCost" }, "badYearCost": { "$ref": "#/$defs/BadYearCost" }, "item": { "$ref": "#/$defs/QuoteItem" }, "alternatives": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["rules", "isBestChoice", "item"], "properties": { "rules": { "type": "array", "items": { "type": "string", "enum": ["similar", "similarOfSameInsurer", "similarOfAnotherInsurer", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "isBestChoice": { "type": "boolean" }, "item": { "$ref": "#/$defs/QuoteItem" }, "monthlySaving": { "type": "number" }, "yearlySaving": { "type": "number" } } } } }, "previous": { "type": "object", "additionalProperties": false, "required": ["planYear", "objectId"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "variant": { "type": "string" }, "planType": { "type": "string" }, "isHsaEligible": { "type": "boolean" }, "deductible": { "$ref": "#/$defs/Dollars" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "subsidy": { "$ref": "#/$defs/Subsidy" } } }, "carriedOver": { "type": "object", "additionalProperties": false, "properties": { "tribalMembers": { "type": "array", "items": { "type": "integer", "format": "int32" } }, "withoutProgram": { "type": "array", "items": { "type": "integer", "format": "int32" } }, "hasCatastrophicExemption": { "type": "boolean" } } }, "drugs": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["change", "previous", "next"], "properties": { "change": { "type": "string", "enum": ["loses-coverage", "gains-coverage", "other-tier", "new-restriction", "none", "unknown"] }, "previous": { "$ref": "#/$defs/QuotedDrug" }, "next": { "$ref": "#/$defs/QuotedDrug" } } } }, "notes": { "type": "array", "items": { "$ref": "#/$defs/Note" } } } };
+function validate239(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13222,7 +13862,7 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "notes" }, message: "must have required property '" + "notes" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema447.properties, key0)) {
+      if (!func3.call(schema471.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "detail", "hasInsurerLeft", "objectId", "planName", "issuer", "premium", "credit", "netPremium", "expectedCareCost", "expectedYearlyCost", "badYearCost", "item", "alternatives", "previous", "carriedOver", "drugs", "notes"] }, message: "must NOT have additional properties" });
       }
     }
@@ -13232,7 +13872,7 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "same-plan" || data0 === "other-plan" || data0 === "other-insurer" || data0 === "unknown-premium" || data0 === "ended" || data0 === "not-stored" || data0 === "not-offered" || data0 === "needs-zip-code" || data0 === "ambiguous")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "enum", params: { allowedValues: schema447.properties.status.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "enum", params: { allowedValues: schema471.properties.status.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.detail !== undefined && func3.call(data, "detail")) {
@@ -13321,8 +13961,8 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.item !== undefined && func3.call(data, "item")) {
-      if (!validate202(data.item, { instancePath: instancePath + "/item", parentData: data, parentDataProperty: "item", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate202.errors : append(vErrors, validate202.errors);
+      if (!validate226(data.item, { instancePath: instancePath + "/item", parentData: data, parentDataProperty: "item", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate226.errors : append(vErrors, validate226.errors);
         errors = vErrors.length;
       }
     }
@@ -13376,7 +14016,7 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/alternatives/" + i0 + "/rules/" + i1, keyword: "type", params: { type: "string" }, message: "must be string" });
                     }
                     if (!(data16 === "similar" || data16 === "similarOfSameInsurer" || data16 === "similarOfAnotherInsurer" || data16 === "worstCaseNearLowestCost" || data16 === "expectedYearlyCost" || data16 === "costOfAnotherInsurer")) {
-                      errors = (vErrors ??= []).push({ instancePath: instancePath + "/alternatives/" + i0 + "/rules/" + i1, keyword: "enum", params: { allowedValues: schema447.properties.alternatives.else.items.properties.rules.items.enum }, message: "must be equal to one of the allowed values" });
+                      errors = (vErrors ??= []).push({ instancePath: instancePath + "/alternatives/" + i0 + "/rules/" + i1, keyword: "enum", params: { allowedValues: schema471.properties.alternatives.else.items.properties.rules.items.enum }, message: "must be equal to one of the allowed values" });
                     }
                   }
                 } else {
@@ -13389,8 +14029,8 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
                 }
               }
               if (data14.item !== undefined && func3.call(data14, "item")) {
-                if (!validate202(data14.item, { instancePath: instancePath + "/alternatives/" + i0 + "/item", parentData: data14, parentDataProperty: "item", rootData, dynamicAnchors })) {
-                  vErrors = vErrors === null ? validate202.errors : append(vErrors, validate202.errors);
+                if (!validate226(data14.item, { instancePath: instancePath + "/alternatives/" + i0 + "/item", parentData: data14, parentDataProperty: "item", rootData, dynamicAnchors })) {
+                  vErrors = vErrors === null ? validate226.errors : append(vErrors, validate226.errors);
                   errors = vErrors.length;
                 }
               }
@@ -13435,7 +14075,7 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous", keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" });
         }
         for (const key2 of Object.keys(data21)) {
-          if (!func3.call(schema447.properties.previous.properties, key2)) {
+          if (!func3.call(schema471.properties.previous.properties, key2)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous", keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["planYear", "objectId", "planName", "issuer", "metalLevel", "variant", "planType", "isHsaEligible", "deductible", "premium", "credit", "netPremium", "subsidy"] }, message: "must NOT have additional properties" });
           }
         }
@@ -13526,8 +14166,8 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
           }
         }
         if (data21.subsidy !== undefined && func3.call(data21, "subsidy")) {
-          if (!validate200(data21.subsidy, { instancePath: instancePath + "/previous/subsidy", parentData: data21, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate200.errors : append(vErrors, validate200.errors);
+          if (!validate224(data21.subsidy, { instancePath: instancePath + "/previous/subsidy", parentData: data21, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate224.errors : append(vErrors, validate224.errors);
             errors = vErrors.length;
           }
         }
@@ -13617,18 +14257,18 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i4 + "/change", keyword: "type", params: { type: "string" }, message: "must be string" });
               }
               if (!(data43 === "loses-coverage" || data43 === "gains-coverage" || data43 === "other-tier" || data43 === "new-restriction" || data43 === "none" || data43 === "unknown")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i4 + "/change", keyword: "enum", params: { allowedValues: schema447.properties.drugs.items.properties.change.enum }, message: "must be equal to one of the allowed values" });
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i4 + "/change", keyword: "enum", params: { allowedValues: schema471.properties.drugs.items.properties.change.enum }, message: "must be equal to one of the allowed values" });
               }
             }
             if (data42.previous !== undefined && func3.call(data42, "previous")) {
-              if (!validate203(data42.previous, { instancePath: instancePath + "/drugs/" + i4 + "/previous", parentData: data42, parentDataProperty: "previous", rootData, dynamicAnchors })) {
-                vErrors = vErrors === null ? validate203.errors : append(vErrors, validate203.errors);
+              if (!validate227(data42.previous, { instancePath: instancePath + "/drugs/" + i4 + "/previous", parentData: data42, parentDataProperty: "previous", rootData, dynamicAnchors })) {
+                vErrors = vErrors === null ? validate227.errors : append(vErrors, validate227.errors);
                 errors = vErrors.length;
               }
             }
             if (data42.next !== undefined && func3.call(data42, "next")) {
-              if (!validate203(data42.next, { instancePath: instancePath + "/drugs/" + i4 + "/next", parentData: data42, parentDataProperty: "next", rootData, dynamicAnchors })) {
-                vErrors = vErrors === null ? validate203.errors : append(vErrors, validate203.errors);
+              if (!validate227(data42.next, { instancePath: instancePath + "/drugs/" + i4 + "/next", parentData: data42, parentDataProperty: "next", rootData, dynamicAnchors })) {
+                vErrors = vErrors === null ? validate227.errors : append(vErrors, validate227.errors);
                 errors = vErrors.length;
               }
             }
@@ -13645,8 +14285,8 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
       if (Array.isArray(data46)) {
         const len5 = data46.length;
         for (let i5 = 0;i5 < len5; i5++) {
-          if (!validate149(data46[i5], { instancePath: instancePath + "/notes/" + i5, parentData: data46, parentDataProperty: i5, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
+          if (!validate173(data46[i5], { instancePath: instancePath + "/notes/" + i5, parentData: data46, parentDataProperty: i5, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate173.errors : append(vErrors, validate173.errors);
             errors = vErrors.length;
           }
         }
@@ -13657,10 +14297,10 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate215.errors = vErrors;
+  validate239.errors = vErrors;
   return errors === 0;
 }
-function validate1247(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1308(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13701,7 +14341,7 @@ function validate1247(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "disclaimer" }, message: "must have required property '" + "disclaimer" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema378.properties, key0)) {
+      if (!func3.call(schema402.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planYear", "months", "county", "countyName", "state", "needsZipCode", "source", "subsidy", "people", "familyTier", "items", "total", "picks", "byIncome", "leftOut", "leftOutTotal", "facets", "careYears", "defaultPrices", "renewal", "previousPlans", "assumptions", "disclaimer"] }, message: "must NOT have additional properties" });
       }
     }
@@ -13742,7 +14382,7 @@ function validate1247(data, { instancePath = "", parentData, parentDataProperty,
         if (data2.length < 10 && func0(data2) < 5) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
         }
-        if (!pattern29.test(data2)) {
+        if (!pattern31.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
         }
       } else {
@@ -13765,14 +14405,14 @@ function validate1247(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.source !== undefined && func3.call(data, "source")) {
-      if (!validate133(data.source, { instancePath: instancePath + "/source", parentData: data, parentDataProperty: "source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate133.errors : append(vErrors, validate133.errors);
+      if (!validate157(data.source, { instancePath: instancePath + "/source", parentData: data, parentDataProperty: "source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate157.errors : append(vErrors, validate157.errors);
         errors = vErrors.length;
       }
     }
     if (data.subsidy !== undefined && func3.call(data, "subsidy")) {
-      if (!validate200(data.subsidy, { instancePath: instancePath + "/subsidy", parentData: data, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate200.errors : append(vErrors, validate200.errors);
+      if (!validate224(data.subsidy, { instancePath: instancePath + "/subsidy", parentData: data, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate224.errors : append(vErrors, validate224.errors);
         errors = vErrors.length;
       }
     }
@@ -13800,7 +14440,7 @@ function validate1247(data, { instancePath = "", parentData, parentDataProperty,
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/people/" + i0 + "/program", keyword: "type", params: { type: "string" }, message: "must be string" });
               }
               if (!(data10 === "none" || data10 === "medicaid" || data10 === "medicaid-or-chip" || data10 === "medicare" || data10 === "state-program")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/people/" + i0 + "/program", keyword: "enum", params: { allowedValues: schema315.enum }, message: "must be equal to one of the allowed values" });
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/people/" + i0 + "/program", keyword: "enum", params: { allowedValues: schema339.enum }, message: "must be equal to one of the allowed values" });
               }
             }
             if (data9.isQuoted !== undefined && func3.call(data9, "isQuoted")) {
@@ -13831,8 +14471,8 @@ function validate1247(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data14)) {
         const len1 = data14.length;
         for (let i1 = 0;i1 < len1; i1++) {
-          if (!validate202(data14[i1], { instancePath: instancePath + "/items/" + i1, parentData: data14, parentDataProperty: i1, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate202.errors : append(vErrors, validate202.errors);
+          if (!validate226(data14[i1], { instancePath: instancePath + "/items/" + i1, parentData: data14, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate226.errors : append(vErrors, validate226.errors);
             errors = vErrors.length;
           }
         }
@@ -13898,7 +14538,7 @@ function validate1247(data, { instancePath = "", parentData, parentDataProperty,
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/picks/" + i2 + "/lowest/" + i3, keyword: "type", params: { type: "string" }, message: "must be string" });
                     }
                     if (!(data20 === "yearlyCost" || data20 === "netPremium" || data20 === "worstCase" || data20 === "worstCaseNearLowestCost" || data20 === "expectedYearlyCost" || data20 === "costOfAnotherInsurer")) {
-                      errors = (vErrors ??= []).push({ instancePath: instancePath + "/picks/" + i2 + "/lowest/" + i3, keyword: "enum", params: { allowedValues: schema378.properties.picks.else.items.properties.lowest.items.enum }, message: "must be equal to one of the allowed values" });
+                      errors = (vErrors ??= []).push({ instancePath: instancePath + "/picks/" + i2 + "/lowest/" + i3, keyword: "enum", params: { allowedValues: schema402.properties.picks.else.items.properties.lowest.items.enum }, message: "must be equal to one of the allowed values" });
                     }
                   }
                 } else {
@@ -13911,8 +14551,8 @@ function validate1247(data, { instancePath = "", parentData, parentDataProperty,
                 }
               }
               if (data18.item !== undefined && func3.call(data18, "item")) {
-                if (!validate202(data18.item, { instancePath: instancePath + "/picks/" + i2 + "/item", parentData: data18, parentDataProperty: "item", rootData, dynamicAnchors })) {
-                  vErrors = vErrors === null ? validate202.errors : append(vErrors, validate202.errors);
+                if (!validate226(data18.item, { instancePath: instancePath + "/picks/" + i2 + "/item", parentData: data18, parentDataProperty: "item", rootData, dynamicAnchors })) {
+                  vErrors = vErrors === null ? validate226.errors : append(vErrors, validate226.errors);
                   errors = vErrors.length;
                 }
               }
@@ -13959,8 +14599,8 @@ function validate1247(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data23)) {
           const len4 = data23.length;
           for (let i4 = 0;i4 < len4; i4++) {
-            if (!validate210(data23[i4], { instancePath: instancePath + "/byIncome/" + i4, parentData: data23, parentDataProperty: i4, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate210.errors : append(vErrors, validate210.errors);
+            if (!validate234(data23[i4], { instancePath: instancePath + "/byIncome/" + i4, parentData: data23, parentDataProperty: i4, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate234.errors : append(vErrors, validate234.errors);
               errors = vErrors.length;
             }
           }
@@ -14037,7 +14677,7 @@ function validate1247(data, { instancePath = "", parentData, parentDataProperty,
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/leftOut/" + i5 + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
                 }
                 if (!(data30 === "needs-zip-code" || data30 === "unknown-rate" || data30 === "no-family-tier" || data30 === "missing-variant")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/leftOut/" + i5 + "/reason", keyword: "enum", params: { allowedValues: schema378.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/leftOut/" + i5 + "/reason", keyword: "enum", params: { allowedValues: schema402.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" });
                 }
               }
             } else {
@@ -14418,8 +15058,8 @@ function validate1247(data, { instancePath = "", parentData, parentDataProperty,
               if (Array.isArray(data53)) {
                 const len11 = data53.length;
                 for (let i11 = 0;i11 < len11; i11++) {
-                  if (!validate161(data53[i11], { instancePath: instancePath + "/careYears/" + i10 + "/care/" + i11, parentData: data53, parentDataProperty: i11, rootData, dynamicAnchors })) {
-                    vErrors = vErrors === null ? validate161.errors : append(vErrors, validate161.errors);
+                  if (!validate185(data53[i11], { instancePath: instancePath + "/careYears/" + i10 + "/care/" + i11, parentData: data53, parentDataProperty: i11, rootData, dynamicAnchors })) {
+                    vErrors = vErrors === null ? validate185.errors : append(vErrors, validate185.errors);
                     errors = vErrors.length;
                   }
                 }
@@ -14485,8 +15125,8 @@ function validate1247(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.renewal !== undefined && func3.call(data, "renewal")) {
-      if (!validate215(data.renewal, { instancePath: instancePath + "/renewal", parentData: data, parentDataProperty: "renewal", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate239(data.renewal, { instancePath: instancePath + "/renewal", parentData: data, parentDataProperty: "renewal", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate239.errors : append(vErrors, validate239.errors);
         errors = vErrors.length;
       }
     }
@@ -14551,8 +15191,8 @@ function validate1247(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data69)) {
         const len15 = data69.length;
         for (let i15 = 0;i15 < len15; i15++) {
-          if (!validate149(data69[i15], { instancePath: instancePath + "/assumptions/" + i15, parentData: data69, parentDataProperty: i15, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
+          if (!validate173(data69[i15], { instancePath: instancePath + "/assumptions/" + i15, parentData: data69, parentDataProperty: i15, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate173.errors : append(vErrors, validate173.errors);
             errors = vErrors.length;
           }
         }
@@ -14568,24 +15208,24 @@ function validate1247(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1247.errors = vErrors;
+  validate1308.errors = vErrors;
   return errors === 0;
 }
-function validate1246(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1307(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1247(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1247.errors : append(vErrors, validate1247.errors);
+  if (!validate1308(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1308.errors : append(vErrors, validate1308.errors);
     errors = vErrors.length;
   }
-  validate1246.errors = vErrors;
+  validate1307.errors = vErrors;
   return errors === 0;
 }
-var checkQuoteRequest = validate1257;
-var schema308 = { "type": "object", "additionalProperties": false, "required": ["people"], "properties": { "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "org": { "$ref": "#/$defs/Org" }, "income": { "type": "number", "minimum": 0, "maximum": 1e8 }, "monthlyIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "jobOffer": { "type": "object", "additionalProperties": false, "required": ["employee"], "properties": { "employee": { "type": "integer", "minimum": 0, "maximum": 19 }, "employeePremium": { "$ref": "#/$defs/MonthlyPrice" }, "familyPremium": { "$ref": "#/$defs/MonthlyPrice" } } }, "householdSize": { "type": "integer", "minimum": 1, "maximum": 50 }, "people": { "type": "array", "minItems": 1, "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/QuotePerson" } } }, "benchmark": { "$ref": "#/$defs/MonthlyPrice" }, "credit": { "$ref": "#/$defs/MonthlyPrice" }, "currentPlan": { "$ref": "#/$defs/ObjectId" }, "previousIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "hasCatastrophicExemption": { "type": "boolean" }, "coverage": { "type": "string", "enum": ["medical", "dental"] }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "sort": { "type": "string", "enum": ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit", "expectedYearlyCost"] }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 200 }, "include": { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["facets", "careYears", "previousPlans", "picks", "expectedCost", "byIncome"] } } } } };
-var schema314 = { "type": "object", "additionalProperties": false, "required": ["age"], "properties": { "age": { "type": "integer", "minimum": 0, "maximum": 120 }, "needsCoverage": { "type": "boolean" }, "hasOtherPlan": { "type": "boolean" }, "isCreditEligible": { "type": "boolean" }, "wasCreditEligible": { "type": "boolean" }, "isPregnant": { "type": "boolean" }, "usesTobacco": { "type": "boolean" }, "isTribalMember": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] }, "program": { "$ref": "#/$defs/Program" }, "pastUse": { "type": "string", "enum": ["low", "medium", "high"] }, "careYear": { "$ref": "#/$defs/CareYearName" }, "care": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "$ref": "#/$defs/Care" } } }, "drugs": { "type": "array", "maxItems": 30, "if": { "minItems": 31 }, "else": { "items": { "$ref": "#/$defs/Prescription" } } } } };
-var schema316 = { "type": "string", "enum": ["low", "medium", "high", "diabetes", "birth"] };
-function validate163(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkQuoteRequest = validate1318;
+var schema332 = { "type": "object", "additionalProperties": false, "required": ["people"], "properties": { "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "org": { "$ref": "#/$defs/Org" }, "income": { "type": "number", "minimum": 0, "maximum": 1e8 }, "monthlyIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "jobOffer": { "type": "object", "additionalProperties": false, "required": ["employee"], "properties": { "employee": { "type": "integer", "minimum": 0, "maximum": 19 }, "employeePremium": { "$ref": "#/$defs/MonthlyPrice" }, "familyPremium": { "$ref": "#/$defs/MonthlyPrice" } } }, "householdSize": { "type": "integer", "minimum": 1, "maximum": 50 }, "people": { "type": "array", "minItems": 1, "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/QuotePerson" } } }, "benchmark": { "$ref": "#/$defs/MonthlyPrice" }, "credit": { "$ref": "#/$defs/MonthlyPrice" }, "currentPlan": { "$ref": "#/$defs/ObjectId" }, "previousIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "hasCatastrophicExemption": { "type": "boolean" }, "coverage": { "type": "string", "enum": ["medical", "dental"] }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "sort": { "type": "string", "enum": ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit", "expectedYearlyCost"] }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 200 }, "include": { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["facets", "careYears", "previousPlans", "picks", "expectedCost", "byIncome"] } } } } };
+var schema338 = { "type": "object", "additionalProperties": false, "required": ["age"], "properties": { "age": { "type": "integer", "minimum": 0, "maximum": 120 }, "needsCoverage": { "type": "boolean" }, "hasOtherPlan": { "type": "boolean" }, "isCreditEligible": { "type": "boolean" }, "wasCreditEligible": { "type": "boolean" }, "isPregnant": { "type": "boolean" }, "usesTobacco": { "type": "boolean" }, "isTribalMember": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] }, "program": { "$ref": "#/$defs/Program" }, "pastUse": { "type": "string", "enum": ["low", "medium", "high"] }, "careYear": { "$ref": "#/$defs/CareYearName" }, "care": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "$ref": "#/$defs/Care" } } }, "drugs": { "type": "array", "maxItems": 30, "if": { "minItems": 31 }, "else": { "items": { "$ref": "#/$defs/Prescription" } } } } };
+var schema340 = { "type": "string", "enum": ["low", "medium", "high", "diabetes", "birth"] };
+function validate187(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14606,7 +15246,7 @@ function validate163(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/rxcui", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern118.test(data0)) {
+        if (!pattern127.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/rxcui", keyword: "pattern", params: { pattern: "^[1-9][0-9]*$" }, message: 'must match pattern "' + "^[1-9][0-9]*$" + '"' });
         }
       } else {
@@ -14643,10 +15283,10 @@ function validate163(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate163.errors = vErrors;
+  validate187.errors = vErrors;
   return errors === 0;
 }
-function validate160(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate184(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14654,7 +15294,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "age" }, message: "must have required property '" + "age" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema314.properties, key0)) {
+      if (!func3.call(schema338.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["age", "needsCoverage", "hasOtherPlan", "isCreditEligible", "wasCreditEligible", "isPregnant", "usesTobacco", "isTribalMember", "relationship", "program", "pastUse", "careYear", "care", "drugs"] }, message: "must NOT have additional properties" });
       }
     }
@@ -14713,7 +15353,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/relationship", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data8 === "self" || data8 === "spouse" || data8 === "dependent")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/relationship", keyword: "enum", params: { allowedValues: schema314.properties.relationship.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/relationship", keyword: "enum", params: { allowedValues: schema338.properties.relationship.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.program !== undefined && func3.call(data, "program")) {
@@ -14722,7 +15362,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/program", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data9 === "none" || data9 === "medicaid" || data9 === "medicaid-or-chip" || data9 === "medicare" || data9 === "state-program")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/program", keyword: "enum", params: { allowedValues: schema315.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/program", keyword: "enum", params: { allowedValues: schema339.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.pastUse !== undefined && func3.call(data, "pastUse")) {
@@ -14731,7 +15371,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/pastUse", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data10 === "low" || data10 === "medium" || data10 === "high")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/pastUse", keyword: "enum", params: { allowedValues: schema314.properties.pastUse.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/pastUse", keyword: "enum", params: { allowedValues: schema338.properties.pastUse.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.careYear !== undefined && func3.call(data, "careYear")) {
@@ -14740,7 +15380,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/careYear", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data11 === "low" || data11 === "medium" || data11 === "high" || data11 === "diabetes" || data11 === "birth")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/careYear", keyword: "enum", params: { allowedValues: schema316.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/careYear", keyword: "enum", params: { allowedValues: schema340.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.care !== undefined && func3.call(data, "care")) {
@@ -14767,8 +15407,8 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
         if (Array.isArray(data12)) {
           const len0 = data12.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate161(data12[i0], { instancePath: instancePath + "/care/" + i0, parentData: data12, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate161.errors : append(vErrors, validate161.errors);
+            if (!validate185(data12[i0], { instancePath: instancePath + "/care/" + i0, parentData: data12, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate185.errors : append(vErrors, validate185.errors);
               errors = vErrors.length;
             }
           }
@@ -14811,8 +15451,8 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
         if (Array.isArray(data14)) {
           const len1 = data14.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate163(data14[i1], { instancePath: instancePath + "/drugs/" + i1, parentData: data14, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate163.errors : append(vErrors, validate163.errors);
+            if (!validate187(data14[i1], { instancePath: instancePath + "/drugs/" + i1, parentData: data14, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate187.errors : append(vErrors, validate187.errors);
               errors = vErrors.length;
             }
           }
@@ -14834,10 +15474,10 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate160.errors = vErrors;
+  validate184.errors = vErrors;
   return errors === 0;
 }
-function validate1258(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1319(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14845,7 +15485,7 @@ function validate1258(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "people" }, message: "must have required property '" + "people" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema308.properties, key0)) {
+      if (!func3.call(schema332.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planYear", "effectiveDate", "county", "zipCode", "org", "income", "monthlyIncome", "jobOffer", "householdSize", "people", "benchmark", "credit", "currentPlan", "previousIncome", "hasCatastrophicExemption", "coverage", "market", "exchange", "filter", "services", "sort", "offset", "limit", "include"] }, message: "must NOT have additional properties" });
       }
     }
@@ -14866,7 +15506,7 @@ function validate1258(data, { instancePath = "", parentData, parentDataProperty,
     if (data.effectiveDate !== undefined && func3.call(data, "effectiveDate")) {
       let data1 = data.effectiveDate;
       if (typeof data1 === "string") {
-        if (!pattern17.test(data1)) {
+        if (!pattern19.test(data1)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/effectiveDate", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -14882,7 +15522,7 @@ function validate1258(data, { instancePath = "", parentData, parentDataProperty,
         if (data2.length < 10 && func0(data2) < 5) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
         }
-        if (!pattern29.test(data2)) {
+        if (!pattern31.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
         }
       } else {
@@ -14898,7 +15538,7 @@ function validate1258(data, { instancePath = "", parentData, parentDataProperty,
         if (data3.length < 10 && func0(data3) < 5) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCode", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
         }
-        if (!pattern29.test(data3)) {
+        if (!pattern31.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCode", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
         }
       } else {
@@ -14914,7 +15554,7 @@ function validate1258(data, { instancePath = "", parentData, parentDataProperty,
         if (data4.length < 2 && func0(data4) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data4)) {
+        if (!pattern7.test(data4)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -15040,8 +15680,8 @@ function validate1258(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data12)) {
           const len0 = data12.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate160(data12[i0], { instancePath: instancePath + "/people/" + i0, parentData: data12, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate160.errors : append(vErrors, validate160.errors);
+            if (!validate184(data12[i0], { instancePath: instancePath + "/people/" + i0, parentData: data12, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate184.errors : append(vErrors, validate184.errors);
               errors = vErrors.length;
             }
           }
@@ -15129,7 +15769,7 @@ function validate1258(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/coverage", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data19 === "medical" || data19 === "dental")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/coverage", keyword: "enum", params: { allowedValues: schema308.properties.coverage.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/coverage", keyword: "enum", params: { allowedValues: schema332.properties.coverage.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
@@ -15138,7 +15778,7 @@ function validate1258(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data20 === "individual" || data20 === "small-group")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "enum", params: { allowedValues: schema308.properties.market.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "enum", params: { allowedValues: schema332.properties.market.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.exchange !== undefined && func3.call(data, "exchange")) {
@@ -15147,12 +15787,12 @@ function validate1258(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/exchange", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data21 === "on" || data21 === "off" || data21 === "any")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/exchange", keyword: "enum", params: { allowedValues: schema308.properties.exchange.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/exchange", keyword: "enum", params: { allowedValues: schema332.properties.exchange.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate166(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate166.errors : append(vErrors, validate166.errors);
+      if (!validate190(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate190.errors : append(vErrors, validate190.errors);
         errors = vErrors.length;
       }
     }
@@ -15185,7 +15825,7 @@ function validate1258(data, { instancePath = "", parentData, parentDataProperty,
               if (data24.length > 64 && func0(data24) > 64) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/services/" + i1, keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
               }
-              if (!pattern37.test(data24)) {
+              if (!pattern39.test(data24)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/services/" + i1, keyword: "pattern", params: { pattern: "^[a-z0-9][a-z0-9-]*$" }, message: 'must match pattern "' + "^[a-z0-9][a-z0-9-]*$" + '"' });
               }
             } else {
@@ -15213,7 +15853,7 @@ function validate1258(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data25 === "netPremium" || data25 === "premium" || data25 === "yearlyCost" || data25 === "worstCase" || data25 === "deductible" || data25 === "outOfPocketLimit" || data25 === "expectedYearlyCost")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort", keyword: "enum", params: { allowedValues: schema308.properties.sort.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort", keyword: "enum", params: { allowedValues: schema332.properties.sort.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.offset !== undefined && func3.call(data, "offset")) {
@@ -15273,7 +15913,7 @@ function validate1258(data, { instancePath = "", parentData, parentDataProperty,
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/include/" + i2, keyword: "type", params: { type: "string" }, message: "must be string" });
             }
             if (!(data29 === "facets" || data29 === "careYears" || data29 === "previousPlans" || data29 === "picks" || data29 === "expectedCost" || data29 === "byIncome")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/include/" + i2, keyword: "enum", params: { allowedValues: schema308.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/include/" + i2, keyword: "enum", params: { allowedValues: schema332.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" });
             }
           }
         }
@@ -15294,22 +15934,22 @@ function validate1258(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1258.errors = vErrors;
+  validate1319.errors = vErrors;
   return errors === 0;
 }
-function validate1257(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1318(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1258(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1258.errors : append(vErrors, validate1258.errors);
+  if (!validate1319(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1319.errors : append(vErrors, validate1319.errors);
     errors = vErrors.length;
   }
-  validate1257.errors = vErrors;
+  validate1318.errors = vErrors;
   return errors === 0;
 }
-var checkRebuild = validate1262;
-var schema700 = { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "generation": { "type": "string" }, "mapping": { "type": "string" }, "startedBy": { "$ref": "#/$defs/Actor" }, "requestedAt": { "type": "string", "format": "date-time" }, "beganAt": { "type": "string", "format": "date-time" }, "endedAt": { "type": "string", "format": "date-time" }, "outcome": { "type": "string", "enum": ["finished", "failed", "abandoned"] }, "reason": { "type": "string" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejections": { "type": "object", "additionalProperties": false, "required": ["count", "isComplete", "items"], "properties": { "count": { "type": "integer", "minimum": 0 }, "isComplete": { "type": "boolean" }, "items": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "reason"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "reason": { "type": "string" } } } } } } } } };
-function validate1263(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRebuild = validate1323;
+var schema750 = { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "generation": { "type": "string" }, "mapping": { "type": "string" }, "startedBy": { "$ref": "#/$defs/Actor" }, "requestedAt": { "type": "string", "format": "date-time" }, "beganAt": { "type": "string", "format": "date-time" }, "endedAt": { "type": "string", "format": "date-time" }, "outcome": { "type": "string", "enum": ["finished", "failed", "abandoned"] }, "reason": { "type": "string" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejections": { "type": "object", "additionalProperties": false, "required": ["count", "isComplete", "items"], "properties": { "count": { "type": "integer", "minimum": 0 }, "isComplete": { "type": "boolean" }, "items": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "reason"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "reason": { "type": "string" } } } } } } } } };
+function validate1324(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15335,14 +15975,14 @@ function validate1263(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "rejections" }, message: "must have required property '" + "rejections" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema700.properties, key0)) {
+      if (!func3.call(schema750.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["rebuildId", "state", "generation", "mapping", "startedBy", "requestedAt", "beganAt", "endedAt", "outcome", "reason", "plans", "rejections"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.rebuildId !== undefined && func3.call(data, "rebuildId")) {
       let data0 = data.rebuildId;
       if (typeof data0 === "string") {
-        if (!pattern176.test(data0)) {
+        if (!pattern190.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuildId", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' });
         }
       } else {
@@ -15355,7 +15995,7 @@ function validate1263(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "wanted" || data1 === "filling" || data1 === "auditing" || data1 === "swapping" || data1 === "abandoning" || data1 === "ended")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema691.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema741.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.generation !== undefined && func3.call(data, "generation")) {
@@ -15409,7 +16049,7 @@ function validate1263(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data8 === "finished" || data8 === "failed" || data8 === "abandoned")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "enum", params: { allowedValues: schema700.properties.outcome.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "enum", params: { allowedValues: schema750.properties.outcome.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -15591,35 +16231,35 @@ function validate1263(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1263.errors = vErrors;
+  validate1324.errors = vErrors;
   return errors === 0;
 }
-function validate1262(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1323(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1263(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1263.errors : append(vErrors, validate1263.errors);
+  if (!validate1324(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1324.errors : append(vErrors, validate1324.errors);
     errors = vErrors.length;
   }
-  validate1262.errors = vErrors;
+  validate1323.errors = vErrors;
   return errors === 0;
 }
-var checkRebuildId = validate1265;
-function validate1265(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRebuildId = validate1326;
+function validate1326(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern176.test(data)) {
+    if (!pattern190.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1265.errors = vErrors;
+  validate1326.errors = vErrors;
   return errors === 0;
 }
-var checkRedriveCount = validate1266;
-function validate1266(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRedriveCount = validate1327;
+function validate1327(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15645,11 +16285,11 @@ function validate1266(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1266.errors = vErrors;
+  validate1327.errors = vErrors;
   return errors === 0;
 }
-var checkRetryAfter = validate1139;
-function validate1139(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRetryAfter = validate1188;
+function validate1188(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -15660,12 +16300,11 @@ function validate1139(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1139.errors = vErrors;
+  validate1188.errors = vErrors;
   return errors === 0;
 }
-var checkRevision = validate1267;
-var schema642 = { "type": "string", "enum": ["create", "replace", "patch", "delete", "repair"] };
-function validate1268(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevision = validate1328;
+function validate1329(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15712,7 +16351,7 @@ function validate1268(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema642.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema666.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.at !== undefined && func3.call(data, "at")) {
@@ -15731,25 +16370,9 @@ function validate1268(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.statedByClient !== undefined && func3.call(data, "statedByClient")) {
-      let data4 = data.statedByClient;
-      if (data4 && typeof data4 == "object" && !Array.isArray(data4)) {
-        for (const key1 of Object.keys(data4)) {
-          if (!(key1 === "onBehalfOf" || key1 === "reason")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["onBehalfOf", "reason"] }, message: "must NOT have additional properties" });
-          }
-        }
-        if (data4.onBehalfOf !== undefined && func3.call(data4, "onBehalfOf")) {
-          if (typeof data4.onBehalfOf !== "string") {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient/onBehalfOf", keyword: "type", params: { type: "string" }, message: "must be string" });
-          }
-        }
-        if (data4.reason !== undefined && func3.call(data4, "reason")) {
-          if (typeof data4.reason !== "string") {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
-          }
-        }
-      } else {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient", keyword: "type", params: { type: "object" }, message: "must be object" });
+      if (!validate327(data.statedByClient, { instancePath: instancePath + "/statedByClient", parentData: data, parentDataProperty: "statedByClient", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate327.errors : append(vErrors, validate327.errors);
+        errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
@@ -15758,31 +16381,31 @@ function validate1268(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.plan !== undefined && func3.call(data, "plan")) {
-      let data8 = data.plan;
-      const _errs25 = errors;
-      let valid7 = false;
+      let data6 = data.plan;
+      const _errs18 = errors;
+      let valid5 = false;
       const _mark0 = errors;
-      const _errs26 = errors;
-      if (!validate77(data8, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate77.errors : append(vErrors, validate77.errors);
+      const _errs19 = errors;
+      if (!validate80(data6, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate80.errors : append(vErrors, validate80.errors);
         errors = vErrors.length;
       }
-      var _valid0 = _errs26 === errors;
-      valid7 = valid7 || _valid0;
+      var _valid0 = _errs19 === errors;
+      valid5 = valid5 || _valid0;
       const _mark1 = errors;
-      const _errs27 = errors;
-      if (data8 !== null) {
+      const _errs20 = errors;
+      if (data6 !== null) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/plan", keyword: "type", params: { type: "null" }, message: "must be null" });
       }
-      var _valid1 = _errs27 === errors;
-      valid7 = valid7 || _valid1;
+      var _valid1 = _errs20 === errors;
+      valid5 = valid5 || _valid1;
       const _mark2 = errors;
-      if (!valid7) {
-        const _chosen0 = func91(data8, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
-        errors = _errs25;
+      if (!valid5) {
+        const _chosen0 = func92(data6, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
+        errors = _errs18;
         if (vErrors !== null) {
-          if (_errs25) {
-            vErrors.length = _errs25;
+          if (_errs18) {
+            vErrors.length = _errs18;
           } else {
             vErrors = null;
           }
@@ -15794,10 +16417,10 @@ function validate1268(data, { instancePath = "", parentData, parentDataProperty,
           errors = vErrors.length;
         }
       } else {
-        errors = _errs25;
+        errors = _errs18;
         if (vErrors !== null) {
-          if (_errs25) {
-            vErrors.length = _errs25;
+          if (_errs18) {
+            vErrors.length = _errs18;
           } else {
             vErrors = null;
           }
@@ -15807,21 +16430,21 @@ function validate1268(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1268.errors = vErrors;
+  validate1329.errors = vErrors;
   return errors === 0;
 }
-function validate1267(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1328(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1268(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1268.errors : append(vErrors, validate1268.errors);
+  if (!validate1329(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1329.errors : append(vErrors, validate1329.errors);
     errors = vErrors.length;
   }
-  validate1267.errors = vErrors;
+  validate1328.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionNumber = validate1271;
-function validate1271(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionNumber = validate1333;
+function validate1333(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -15835,11 +16458,24 @@ function validate1271(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1271.errors = vErrors;
+  validate1333.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionPage = validate1272;
-function validate302(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionOperation = validate1334;
+function validate1334(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (typeof data !== "string") {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
+  }
+  if (!(data === "create" || data === "replace" || data === "patch" || data === "delete" || data === "repair")) {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema666.enum }, message: "must be equal to one of the allowed values" });
+  }
+  validate1334.errors = vErrors;
+  return errors === 0;
+}
+var checkRevisionPage = validate1335;
+function validate326(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15883,7 +16519,7 @@ function validate302(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema642.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema666.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.at !== undefined && func3.call(data, "at")) {
@@ -15902,25 +16538,9 @@ function validate302(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.statedByClient !== undefined && func3.call(data, "statedByClient")) {
-      let data4 = data.statedByClient;
-      if (data4 && typeof data4 == "object" && !Array.isArray(data4)) {
-        for (const key1 of Object.keys(data4)) {
-          if (!(key1 === "onBehalfOf" || key1 === "reason")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["onBehalfOf", "reason"] }, message: "must NOT have additional properties" });
-          }
-        }
-        if (data4.onBehalfOf !== undefined && func3.call(data4, "onBehalfOf")) {
-          if (typeof data4.onBehalfOf !== "string") {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient/onBehalfOf", keyword: "type", params: { type: "string" }, message: "must be string" });
-          }
-        }
-        if (data4.reason !== undefined && func3.call(data4, "reason")) {
-          if (typeof data4.reason !== "string") {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
-          }
-        }
-      } else {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient", keyword: "type", params: { type: "object" }, message: "must be object" });
+      if (!validate327(data.statedByClient, { instancePath: instancePath + "/statedByClient", parentData: data, parentDataProperty: "statedByClient", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate327.errors : append(vErrors, validate327.errors);
+        errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
@@ -15931,10 +16551,10 @@ function validate302(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate302.errors = vErrors;
+  validate326.errors = vErrors;
   return errors === 0;
 }
-function validate1273(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1336(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15970,8 +16590,8 @@ function validate1273(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate302(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate302.errors : append(vErrors, validate302.errors);
+            if (!validate326(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate326.errors : append(vErrors, validate326.errors);
               errors = vErrors.length;
             }
           }
@@ -15998,24 +16618,24 @@ function validate1273(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1273.errors = vErrors;
+  validate1336.errors = vErrors;
   return errors === 0;
 }
-function validate1272(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1335(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1273(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1273.errors : append(vErrors, validate1273.errors);
+  if (!validate1336(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1336.errors : append(vErrors, validate1336.errors);
     errors = vErrors.length;
   }
-  validate1272.errors = vErrors;
+  validate1335.errors = vErrors;
   return errors === 0;
 }
-var checkSearchRequest = validate1276;
-var schema763 = { "type": "object", "additionalProperties": false, "properties": { "query": { "$ref": "#/$defs/SearchQuery" }, "size": { "type": "integer", "minimum": 0, "maximum": 100 }, "sort": { "$ref": "#/$defs/SearchSort" }, "aggs": { "$ref": "#/$defs/SearchAggregations" }, "highlight": { "$ref": "#/$defs/SearchHighlight" }, "_source": { "$ref": "#/$defs/SearchSource" }, "track_total_hits": { "anyOf": [{ "title": "a boolean", "type": "boolean" }, { "title": "an integer from 1 to 100000", "type": "integer", "minimum": 1, "maximum": 1e5 }] }, "paged": { "type": "boolean" }, "cursor": { "type": "string", "minLength": 1, "maxLength": 32768 } } };
-var schema764 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "match": { "$ref": "#/$defs/MatchClause" }, "match_phrase": { "$ref": "#/$defs/MatchPhraseClause" }, "multi_match": { "$ref": "#/$defs/MultiMatchClause" }, "term": { "$ref": "#/$defs/TermClause" }, "terms": { "$ref": "#/$defs/TermsClause" }, "range": { "$ref": "#/$defs/RangeClause" }, "exists": { "$ref": "#/$defs/ExistsClause" }, "prefix": { "$ref": "#/$defs/PrefixClause" }, "ids": { "$ref": "#/$defs/IdsClause" }, "bool": { "$ref": "#/$defs/BoolClause" }, "has_child": { "$ref": "#/$defs/HasChildClause" }, "has_parent": { "$ref": "#/$defs/HasParentClause" }, "parent_id": { "$ref": "#/$defs/ParentIdClause" }, "match_all": { "$ref": "#/$defs/MatchAllClause" } } };
-var schema765 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_id": { "$ref": "#/$defs/MatchWhole" }, "planId": { "$ref": "#/$defs/MatchWhole" }, "_org": { "$ref": "#/$defs/MatchWhole" }, "objectId": { "$ref": "#/$defs/MatchWhole" }, "objectType": { "$ref": "#/$defs/MatchWhole" }, "planType": { "$ref": "#/$defs/MatchWhole" }, "creationDate": { "$ref": "#/$defs/MatchDate" }, "planName": { "$ref": "#/$defs/MatchWords" }, "planName.keyword": { "$ref": "#/$defs/MatchWhole" }, "issuer": { "$ref": "#/$defs/MatchWhole" }, "planYear": { "$ref": "#/$defs/MatchNumber" }, "validFrom": { "$ref": "#/$defs/MatchDate" }, "validTo": { "$ref": "#/$defs/MatchDate" }, "state": { "$ref": "#/$defs/MatchWhole" }, "market": { "$ref": "#/$defs/MatchWhole" }, "metalLevel": { "$ref": "#/$defs/MatchWhole" }, "birthCost": { "$ref": "#/$defs/MatchNumber" }, "diabetesCost": { "$ref": "#/$defs/MatchNumber" }, "fractureCost": { "$ref": "#/$defs/MatchNumber" }, "deductible": { "$ref": "#/$defs/MatchNumber" }, "copay": { "$ref": "#/$defs/MatchNumber" }, "familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "name": { "$ref": "#/$defs/MatchWords" }, "name.keyword": { "$ref": "#/$defs/MatchWhole" }, "code": { "$ref": "#/$defs/MatchWhole" }, "covered": { "$ref": "#/$defs/MatchFlag" }, "coinsurance": { "$ref": "#/$defs/MatchNumber" }, "deductibleApplies": { "$ref": "#/$defs/MatchWhole" } } };
-function validate382(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSearchRequest = validate1339;
+var schema811 = { "type": "object", "additionalProperties": false, "properties": { "query": { "$ref": "#/$defs/SearchQuery" }, "size": { "type": "integer", "minimum": 0, "maximum": 100 }, "sort": { "$ref": "#/$defs/SearchSort" }, "aggs": { "$ref": "#/$defs/SearchAggregations" }, "highlight": { "$ref": "#/$defs/SearchHighlight" }, "_source": { "$ref": "#/$defs/SearchSource" }, "track_total_hits": { "anyOf": [{ "title": "a boolean", "type": "boolean" }, { "title": "an integer from 1 to 100000", "type": "integer", "minimum": 1, "maximum": 1e5 }] }, "paged": { "type": "boolean" }, "cursor": { "type": "string", "minLength": 1, "maxLength": 32768 } } };
+var schema812 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "match": { "$ref": "#/$defs/MatchClause" }, "match_phrase": { "$ref": "#/$defs/MatchPhraseClause" }, "multi_match": { "$ref": "#/$defs/MultiMatchClause" }, "term": { "$ref": "#/$defs/TermClause" }, "terms": { "$ref": "#/$defs/TermsClause" }, "range": { "$ref": "#/$defs/RangeClause" }, "exists": { "$ref": "#/$defs/ExistsClause" }, "prefix": { "$ref": "#/$defs/PrefixClause" }, "ids": { "$ref": "#/$defs/IdsClause" }, "bool": { "$ref": "#/$defs/BoolClause" }, "has_child": { "$ref": "#/$defs/HasChildClause" }, "has_parent": { "$ref": "#/$defs/HasParentClause" }, "parent_id": { "$ref": "#/$defs/ParentIdClause" }, "match_all": { "$ref": "#/$defs/MatchAllClause" } } };
+var schema813 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_id": { "$ref": "#/$defs/MatchWhole" }, "planId": { "$ref": "#/$defs/MatchWhole" }, "_org": { "$ref": "#/$defs/MatchWhole" }, "objectId": { "$ref": "#/$defs/MatchWhole" }, "objectType": { "$ref": "#/$defs/MatchWhole" }, "planType": { "$ref": "#/$defs/MatchWhole" }, "creationDate": { "$ref": "#/$defs/MatchDate" }, "planName": { "$ref": "#/$defs/MatchWords" }, "planName.keyword": { "$ref": "#/$defs/MatchWhole" }, "issuer": { "$ref": "#/$defs/MatchWhole" }, "planYear": { "$ref": "#/$defs/MatchNumber" }, "validFrom": { "$ref": "#/$defs/MatchDate" }, "validTo": { "$ref": "#/$defs/MatchDate" }, "state": { "$ref": "#/$defs/MatchWhole" }, "market": { "$ref": "#/$defs/MatchWhole" }, "metalLevel": { "$ref": "#/$defs/MatchWhole" }, "birthCost": { "$ref": "#/$defs/MatchNumber" }, "diabetesCost": { "$ref": "#/$defs/MatchNumber" }, "fractureCost": { "$ref": "#/$defs/MatchNumber" }, "deductible": { "$ref": "#/$defs/MatchNumber" }, "copay": { "$ref": "#/$defs/MatchNumber" }, "familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "name": { "$ref": "#/$defs/MatchWords" }, "name.keyword": { "$ref": "#/$defs/MatchWhole" }, "code": { "$ref": "#/$defs/MatchWhole" }, "covered": { "$ref": "#/$defs/MatchFlag" }, "coinsurance": { "$ref": "#/$defs/MatchNumber" }, "deductibleApplies": { "$ref": "#/$defs/MatchWhole" } } };
+function validate430(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16036,7 +16656,7 @@ function validate382(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data0)) {
+        if (!pattern30.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -16059,10 +16679,10 @@ function validate382(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate382.errors = vErrors;
+  validate430.errors = vErrors;
   return errors === 0;
 }
-function validate381(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate429(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16076,7 +16696,7 @@ function validate381(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.length < 2 && func0(data) < 1) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
     }
-    if (!pattern28.test(data)) {
+    if (!pattern30.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
     }
   } else {
@@ -16086,15 +16706,15 @@ function validate381(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate382(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+  if (!validate430(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate430.errors : append(vErrors, validate430.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -16119,10 +16739,10 @@ function validate381(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate381.errors = vErrors;
+  validate429.errors = vErrors;
   return errors === 0;
 }
-function validate391(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate439(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16141,7 +16761,7 @@ function validate391(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark0 = errors;
       const _errs6 = errors;
       if (typeof data0 === "string") {
-        if (!pattern16.test(data0)) {
+        if (!pattern18.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -16152,7 +16772,7 @@ function validate391(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark1 = errors;
       const _errs8 = errors;
       if (typeof data0 === "string") {
-        if (!pattern17.test(data0)) {
+        if (!pattern19.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -16162,7 +16782,7 @@ function validate391(data, { instancePath = "", parentData, parentDataProperty, 
       valid2 = valid2 || _valid1;
       const _mark2 = errors;
       if (!valid2) {
-        const _chosen0 = func91(data0, instancePath + "/query", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data0, instancePath + "/query", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs5;
         if (vErrors !== null) {
           if (_errs5) {
@@ -16214,10 +16834,10 @@ function validate391(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate391.errors = vErrors;
+  validate439.errors = vErrors;
   return errors === 0;
 }
-function validate390(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate438(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16229,7 +16849,7 @@ function validate390(data, { instancePath = "", parentData, parentDataProperty, 
   const _mark1 = errors;
   const _errs5 = errors;
   if (typeof data === "string") {
-    if (!pattern16.test(data)) {
+    if (!pattern18.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
     }
   } else {
@@ -16240,7 +16860,7 @@ function validate390(data, { instancePath = "", parentData, parentDataProperty, 
   const _mark2 = errors;
   const _errs7 = errors;
   if (typeof data === "string") {
-    if (!pattern17.test(data)) {
+    if (!pattern19.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
     }
   } else {
@@ -16250,7 +16870,7 @@ function validate390(data, { instancePath = "", parentData, parentDataProperty, 
   valid2 = valid2 || _valid2;
   const _mark3 = errors;
   if (!valid2) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
     errors = _errs4;
     if (vErrors !== null) {
       if (_errs4) {
@@ -16289,15 +16909,15 @@ function validate390(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate391(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+  if (!validate439(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
   valid0 = valid0 || _valid3;
   const _mark5 = errors;
   if (!valid0) {
-    const _chosen1 = func91(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
+    const _chosen1 = func92(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -16322,11 +16942,11 @@ function validate390(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate390.errors = vErrors;
+  validate438.errors = vErrors;
   return errors === 0;
 }
-var schema776 = { "type": "object", "additionalProperties": false, "required": ["query"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" } } };
-function validate395(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema824 = { "type": "object", "additionalProperties": false, "required": ["query"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" } } };
+function validate443(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16347,7 +16967,7 @@ function validate395(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data0)) {
+        if (!pattern30.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -16360,7 +16980,7 @@ function validate395(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "or" || data1 === "and")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema776.properties.operator.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema824.properties.operator.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.boost !== undefined && func3.call(data, "boost")) {
@@ -16379,10 +16999,10 @@ function validate395(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate395.errors = vErrors;
+  validate443.errors = vErrors;
   return errors === 0;
 }
-function validate394(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate442(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16396,7 +17016,7 @@ function validate394(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.length < 2 && func0(data) < 1) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
     }
-    if (!pattern28.test(data)) {
+    if (!pattern30.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
     }
   } else {
@@ -16406,15 +17026,15 @@ function validate394(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate395(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate395.errors : append(vErrors, validate395.errors);
+  if (!validate443(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate443.errors : append(vErrors, validate443.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -16439,10 +17059,10 @@ function validate394(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate394.errors = vErrors;
+  validate442.errors = vErrors;
   return errors === 0;
 }
-function validate401(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate449(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16476,10 +17096,10 @@ function validate401(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate401.errors = vErrors;
+  validate449.errors = vErrors;
   return errors === 0;
 }
-function validate400(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate448(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16493,15 +17113,15 @@ function validate400(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate401(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate401.errors : append(vErrors, validate401.errors);
+  if (!validate449(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -16526,10 +17146,10 @@ function validate400(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate400.errors = vErrors;
+  validate448.errors = vErrors;
   return errors === 0;
 }
-function validate426(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate474(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16562,10 +17182,10 @@ function validate426(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate426.errors = vErrors;
+  validate474.errors = vErrors;
   return errors === 0;
 }
-function validate425(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate473(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16579,15 +17199,15 @@ function validate425(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate426(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+  if (!validate474(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate474.errors : append(vErrors, validate474.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -16612,10 +17232,10 @@ function validate425(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate425.errors = vErrors;
+  validate473.errors = vErrors;
   return errors === 0;
 }
-function validate380(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate428(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16626,227 +17246,227 @@ function validate380(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema765.properties, key0)) {
+      if (!func3.call(schema813.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate381(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate429(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate381(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate429(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate381(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate429(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate381(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate429(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate381(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate429(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate381(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate429(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate390(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate390.errors : append(vErrors, validate390.errors);
+      if (!validate438(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate438.errors : append(vErrors, validate438.errors);
         errors = vErrors.length;
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate394(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate394.errors : append(vErrors, validate394.errors);
+      if (!validate442(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate381(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate429(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate381(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate429(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate400(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate448(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate390(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate390.errors : append(vErrors, validate390.errors);
+      if (!validate438(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate438.errors : append(vErrors, validate438.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate390(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate390.errors : append(vErrors, validate390.errors);
+      if (!validate438(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate438.errors : append(vErrors, validate438.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate381(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate429(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate381(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate429(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate381(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate429(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate400(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate448(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate400(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate448(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate400(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate448(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate400(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate448(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate400(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate448(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate400(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate448(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate400(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate448(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate400(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate448(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate400(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate448(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate400(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate448(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate400(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate448(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate400(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate448(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate400(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate448(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate394(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate394.errors : append(vErrors, validate394.errors);
+      if (!validate442(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate381(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate429(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate381(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate429(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate425(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate473(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate473.errors : append(vErrors, validate473.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate400(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate448(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate381(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate429(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate380.errors = vErrors;
+  validate428.errors = vErrors;
   return errors === 0;
 }
-function validate434(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate482(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16867,7 +17487,7 @@ function validate434(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data0)) {
+        if (!pattern30.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -16904,10 +17524,10 @@ function validate434(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate434.errors = vErrors;
+  validate482.errors = vErrors;
   return errors === 0;
 }
-function validate433(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate481(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16921,7 +17541,7 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.length < 2 && func0(data) < 1) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
     }
-    if (!pattern28.test(data)) {
+    if (!pattern30.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
     }
   } else {
@@ -16931,15 +17551,15 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate434(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+  if (!validate482(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate482.errors : append(vErrors, validate482.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -16964,10 +17584,10 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate433.errors = vErrors;
+  validate481.errors = vErrors;
   return errors === 0;
 }
-function validate432(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate480(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16983,26 +17603,26 @@ function validate432(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate433(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate433.errors : append(vErrors, validate433.errors);
+      if (!validate481(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate481.errors : append(vErrors, validate481.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate433(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate433.errors : append(vErrors, validate433.errors);
+      if (!validate481(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate481.errors : append(vErrors, validate481.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate432.errors = vErrors;
+  validate480.errors = vErrors;
   return errors === 0;
 }
-var schema790 = { "type": "object", "additionalProperties": false, "required": ["query", "fields"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "fields": { "type": "array", "minItems": 1, "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/WordsField" } } }, "type": { "type": "string", "enum": ["best_fields", "most_fields", "phrase"] }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" } } };
-var schema792 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
-function validate439(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema838 = { "type": "object", "additionalProperties": false, "required": ["query", "fields"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "fields": { "type": "array", "minItems": 1, "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/WordsField" } } }, "type": { "type": "string", "enum": ["best_fields", "most_fields", "phrase"] }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" } } };
+var schema840 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
+function validate487(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17026,7 +17646,7 @@ function validate439(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data0)) {
+        if (!pattern30.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -17062,7 +17682,7 @@ function validate439(data, { instancePath = "", parentData, parentDataProperty, 
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
             }
             if (!(data2 === "_org" || data2 === "objectId" || data2 === "objectType" || data2 === "planType" || data2 === "planName" || data2 === "planName.keyword" || data2 === "issuer" || data2 === "state" || data2 === "market" || data2 === "metalLevel" || data2 === "name" || data2 === "name.keyword" || data2 === "code" || data2 === "deductibleApplies")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "enum", params: { allowedValues: schema792.enum }, message: "must be equal to one of the allowed values" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "enum", params: { allowedValues: schema840.enum }, message: "must be equal to one of the allowed values" });
             }
           }
         }
@@ -17089,7 +17709,7 @@ function validate439(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data3 === "best_fields" || data3 === "most_fields" || data3 === "phrase")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema790.properties.type.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema838.properties.type.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.operator !== undefined && func3.call(data, "operator")) {
@@ -17098,7 +17718,7 @@ function validate439(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data4 === "or" || data4 === "and")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema790.properties.operator.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema838.properties.operator.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.boost !== undefined && func3.call(data, "boost")) {
@@ -17117,11 +17737,11 @@ function validate439(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate439.errors = vErrors;
+  validate487.errors = vErrors;
   return errors === 0;
 }
-var schema794 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_id": { "$ref": "#/$defs/TermText" }, "planId": { "$ref": "#/$defs/TermText" }, "relation": { "$ref": "#/$defs/TermRelation" }, "revision": { "$ref": "#/$defs/TermNumber" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "creationDate": { "$ref": "#/$defs/TermDate" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "planYear": { "$ref": "#/$defs/TermNumber" }, "validFrom": { "$ref": "#/$defs/TermDate" }, "validTo": { "$ref": "#/$defs/TermDate" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "birthCost": { "$ref": "#/$defs/TermNumber" }, "diabetesCost": { "$ref": "#/$defs/TermNumber" }, "fractureCost": { "$ref": "#/$defs/TermNumber" }, "deductible": { "$ref": "#/$defs/TermNumber" }, "copay": { "$ref": "#/$defs/TermNumber" }, "familyDeductible": { "$ref": "#/$defs/TermNumber" }, "drugDeductible": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermNumber" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "covered": { "$ref": "#/$defs/TermFlag" }, "coinsurance": { "$ref": "#/$defs/TermNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
-function validate443(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema842 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_id": { "$ref": "#/$defs/TermText" }, "planId": { "$ref": "#/$defs/TermText" }, "relation": { "$ref": "#/$defs/TermRelation" }, "revision": { "$ref": "#/$defs/TermNumber" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "creationDate": { "$ref": "#/$defs/TermDate" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "planYear": { "$ref": "#/$defs/TermNumber" }, "validFrom": { "$ref": "#/$defs/TermDate" }, "validTo": { "$ref": "#/$defs/TermDate" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "birthCost": { "$ref": "#/$defs/TermNumber" }, "diabetesCost": { "$ref": "#/$defs/TermNumber" }, "fractureCost": { "$ref": "#/$defs/TermNumber" }, "deductible": { "$ref": "#/$defs/TermNumber" }, "copay": { "$ref": "#/$defs/TermNumber" }, "familyDeductible": { "$ref": "#/$defs/TermNumber" }, "drugDeductible": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermNumber" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "covered": { "$ref": "#/$defs/TermFlag" }, "coinsurance": { "$ref": "#/$defs/TermNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
+function validate491(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17142,7 +17762,7 @@ function validate443(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data0)) {
+        if (!pattern30.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -17165,10 +17785,10 @@ function validate443(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate443.errors = vErrors;
+  validate491.errors = vErrors;
   return errors === 0;
 }
-function validate442(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate490(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17182,7 +17802,7 @@ function validate442(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.length < 2 && func0(data) < 1) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
     }
-    if (!pattern28.test(data)) {
+    if (!pattern30.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
     }
   } else {
@@ -17192,15 +17812,15 @@ function validate442(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate443(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate443.errors : append(vErrors, validate443.errors);
+  if (!validate491(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate491.errors : append(vErrors, validate491.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -17225,11 +17845,11 @@ function validate442(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate442.errors = vErrors;
+  validate490.errors = vErrors;
   return errors === 0;
 }
-var schema800 = { "type": "string", "enum": ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-function validate448(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema848 = { "type": "string", "enum": ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+function validate496(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17247,7 +17867,7 @@ function validate448(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "plan" || data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "enum", params: { allowedValues: schema800.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "enum", params: { allowedValues: schema848.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.boost !== undefined && func3.call(data, "boost")) {
@@ -17266,10 +17886,10 @@ function validate448(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate448.errors = vErrors;
+  validate496.errors = vErrors;
   return errors === 0;
 }
-function validate447(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate495(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17280,21 +17900,21 @@ function validate447(data, { instancePath = "", parentData, parentDataProperty, 
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "plan" || data === "planCostShare" || data === "linkedPlanService" || data === "linkedService" || data === "planserviceCostShare" || data === "benefit" || data === "planCostShares" || data === "linkedPlanServices" || data === "planserviceCostShares" || data === "benefits")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema800.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema848.enum }, message: "must be equal to one of the allowed values" });
   }
   var _valid0 = _errs1 === errors;
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs4 = errors;
-  if (!validate448(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
+  if (!validate496(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate496.errors : append(vErrors, validate496.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs4 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -17319,10 +17939,10 @@ function validate447(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate447.errors = vErrors;
+  validate495.errors = vErrors;
   return errors === 0;
 }
-function validate452(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate500(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17356,10 +17976,10 @@ function validate452(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate452.errors = vErrors;
+  validate500.errors = vErrors;
   return errors === 0;
 }
-function validate451(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate499(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17373,15 +17993,15 @@ function validate451(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate452(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
+  if (!validate500(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate500.errors : append(vErrors, validate500.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -17406,10 +18026,10 @@ function validate451(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate451.errors = vErrors;
+  validate499.errors = vErrors;
   return errors === 0;
 }
-function validate460(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate508(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17428,7 +18048,7 @@ function validate460(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark0 = errors;
       const _errs6 = errors;
       if (typeof data0 === "string") {
-        if (!pattern16.test(data0)) {
+        if (!pattern18.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -17439,7 +18059,7 @@ function validate460(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark1 = errors;
       const _errs8 = errors;
       if (typeof data0 === "string") {
-        if (!pattern17.test(data0)) {
+        if (!pattern19.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -17449,7 +18069,7 @@ function validate460(data, { instancePath = "", parentData, parentDataProperty, 
       valid2 = valid2 || _valid1;
       const _mark2 = errors;
       if (!valid2) {
-        const _chosen0 = func91(data0, instancePath + "/value", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data0, instancePath + "/value", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs5;
         if (vErrors !== null) {
           if (_errs5) {
@@ -17501,10 +18121,10 @@ function validate460(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate460.errors = vErrors;
+  validate508.errors = vErrors;
   return errors === 0;
 }
-function validate459(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate507(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17516,7 +18136,7 @@ function validate459(data, { instancePath = "", parentData, parentDataProperty, 
   const _mark1 = errors;
   const _errs5 = errors;
   if (typeof data === "string") {
-    if (!pattern16.test(data)) {
+    if (!pattern18.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
     }
   } else {
@@ -17527,7 +18147,7 @@ function validate459(data, { instancePath = "", parentData, parentDataProperty, 
   const _mark2 = errors;
   const _errs7 = errors;
   if (typeof data === "string") {
-    if (!pattern17.test(data)) {
+    if (!pattern19.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
     }
   } else {
@@ -17537,7 +18157,7 @@ function validate459(data, { instancePath = "", parentData, parentDataProperty, 
   valid2 = valid2 || _valid2;
   const _mark3 = errors;
   if (!valid2) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
     errors = _errs4;
     if (vErrors !== null) {
       if (_errs4) {
@@ -17576,15 +18196,15 @@ function validate459(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate460(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate460.errors : append(vErrors, validate460.errors);
+  if (!validate508(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
   valid0 = valid0 || _valid3;
   const _mark5 = errors;
   if (!valid0) {
-    const _chosen1 = func91(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
+    const _chosen1 = func92(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -17609,10 +18229,10 @@ function validate459(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate459.errors = vErrors;
+  validate507.errors = vErrors;
   return errors === 0;
 }
-function validate487(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate535(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17645,10 +18265,10 @@ function validate487(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate487.errors = vErrors;
+  validate535.errors = vErrors;
   return errors === 0;
 }
-function validate486(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate534(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17662,15 +18282,15 @@ function validate486(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate487(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
+  if (!validate535(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate535.errors : append(vErrors, validate535.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -17695,10 +18315,10 @@ function validate486(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate486.errors = vErrors;
+  validate534.errors = vErrors;
   return errors === 0;
 }
-function validate441(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate489(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17709,228 +18329,228 @@ function validate441(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema794.properties, key0)) {
+      if (!func3.call(schema842.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate442(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate442(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.relation !== undefined && func3.call(data, "relation")) {
-      if (!validate447(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate495(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate495.errors : append(vErrors, validate495.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate451(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate442(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate442(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate442(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate442(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate459(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate442(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate442(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate451(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate459(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate459(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate442(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate442(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate442(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate451(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate451(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate451(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate451(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate451(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate451(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate451(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate451(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate451(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate451(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate451(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate451(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate451(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate442(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate442(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate486(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate486.errors : append(vErrors, validate486.errors);
+      if (!validate534(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate534.errors : append(vErrors, validate534.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate451(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate499(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate499.errors : append(vErrors, validate499.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate442(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate441.errors = vErrors;
+  validate489.errors = vErrors;
   return errors === 0;
 }
-var schema815 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_id": { "$ref": "#/$defs/TermsText" }, "planId": { "$ref": "#/$defs/TermsText" }, "_org": { "$ref": "#/$defs/TermsText" }, "objectId": { "$ref": "#/$defs/TermsText" }, "objectType": { "$ref": "#/$defs/TermsText" }, "planType": { "$ref": "#/$defs/TermsText" }, "creationDate": { "$ref": "#/$defs/TermsDate" }, "planName.keyword": { "$ref": "#/$defs/TermsText" }, "issuer": { "$ref": "#/$defs/TermsText" }, "planYear": { "$ref": "#/$defs/TermsNumber" }, "validFrom": { "$ref": "#/$defs/TermsDate" }, "validTo": { "$ref": "#/$defs/TermsDate" }, "state": { "$ref": "#/$defs/TermsText" }, "market": { "$ref": "#/$defs/TermsText" }, "metalLevel": { "$ref": "#/$defs/TermsText" }, "birthCost": { "$ref": "#/$defs/TermsNumber" }, "diabetesCost": { "$ref": "#/$defs/TermsNumber" }, "fractureCost": { "$ref": "#/$defs/TermsNumber" }, "deductible": { "$ref": "#/$defs/TermsNumber" }, "copay": { "$ref": "#/$defs/TermsNumber" }, "familyDeductible": { "$ref": "#/$defs/TermsNumber" }, "drugDeductible": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermsNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermsNumber" }, "name.keyword": { "$ref": "#/$defs/TermsText" }, "code": { "$ref": "#/$defs/TermsText" }, "coinsurance": { "$ref": "#/$defs/TermsNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermsText" } } };
-function validate494(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema863 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_id": { "$ref": "#/$defs/TermsText" }, "planId": { "$ref": "#/$defs/TermsText" }, "_org": { "$ref": "#/$defs/TermsText" }, "objectId": { "$ref": "#/$defs/TermsText" }, "objectType": { "$ref": "#/$defs/TermsText" }, "planType": { "$ref": "#/$defs/TermsText" }, "creationDate": { "$ref": "#/$defs/TermsDate" }, "planName.keyword": { "$ref": "#/$defs/TermsText" }, "issuer": { "$ref": "#/$defs/TermsText" }, "planYear": { "$ref": "#/$defs/TermsNumber" }, "validFrom": { "$ref": "#/$defs/TermsDate" }, "validTo": { "$ref": "#/$defs/TermsDate" }, "state": { "$ref": "#/$defs/TermsText" }, "market": { "$ref": "#/$defs/TermsText" }, "metalLevel": { "$ref": "#/$defs/TermsText" }, "birthCost": { "$ref": "#/$defs/TermsNumber" }, "diabetesCost": { "$ref": "#/$defs/TermsNumber" }, "fractureCost": { "$ref": "#/$defs/TermsNumber" }, "deductible": { "$ref": "#/$defs/TermsNumber" }, "copay": { "$ref": "#/$defs/TermsNumber" }, "familyDeductible": { "$ref": "#/$defs/TermsNumber" }, "drugDeductible": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermsNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermsNumber" }, "name.keyword": { "$ref": "#/$defs/TermsText" }, "code": { "$ref": "#/$defs/TermsText" }, "coinsurance": { "$ref": "#/$defs/TermsNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermsText" } } };
+function validate542(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -17963,7 +18583,7 @@ function validate494(data, { instancePath = "", parentData, parentDataProperty, 
           if (data0.length < 2 && func0(data0) < 1) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
           }
-          if (!pattern28.test(data0)) {
+          if (!pattern30.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
           }
         } else {
@@ -17987,10 +18607,10 @@ function validate494(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate494.errors = vErrors;
+  validate542.errors = vErrors;
   return errors === 0;
 }
-function validate501(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate549(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -18021,7 +18641,7 @@ function validate501(data, { instancePath = "", parentData, parentDataProperty, 
         const _mark0 = errors;
         const _errs8 = errors;
         if (typeof data0 === "string") {
-          if (!pattern16.test(data0)) {
+          if (!pattern18.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
           }
         } else {
@@ -18032,7 +18652,7 @@ function validate501(data, { instancePath = "", parentData, parentDataProperty, 
         const _mark1 = errors;
         const _errs10 = errors;
         if (typeof data0 === "string") {
-          if (!pattern17.test(data0)) {
+          if (!pattern19.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
           }
         } else {
@@ -18042,7 +18662,7 @@ function validate501(data, { instancePath = "", parentData, parentDataProperty, 
         valid4 = valid4 || _valid2;
         const _mark2 = errors;
         if (!valid4) {
-          const _chosen0 = func91(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
+          const _chosen0 = func92(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
           errors = _errs7;
           if (vErrors !== null) {
             if (_errs7) {
@@ -18095,10 +18715,10 @@ function validate501(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate501.errors = vErrors;
+  validate549.errors = vErrors;
   return errors === 0;
 }
-function validate493(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate541(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -18109,61 +18729,61 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema815.properties, key0)) {
+      if (!func3.call(schema863.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate494(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate494(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate494(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate494(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate494(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate494(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate501(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate501.errors : append(vErrors, validate501.errors);
+      if (!validate549(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate549.errors : append(vErrors, validate549.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate494(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate494(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
@@ -18215,32 +18835,32 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate501(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate501.errors : append(vErrors, validate501.errors);
+      if (!validate549(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate549.errors : append(vErrors, validate549.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate501(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate501.errors : append(vErrors, validate501.errors);
+      if (!validate549(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate549.errors : append(vErrors, validate549.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate494(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate494(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate494(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
@@ -18856,14 +19476,14 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate494(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate494(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
@@ -18915,19 +19535,19 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate494(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate493.errors = vErrors;
+  validate541.errors = vErrors;
   return errors === 0;
 }
-var schema835 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "revision": { "$ref": "#/$defs/RangeNumber" }, "creationDate": { "$ref": "#/$defs/RangeDate" }, "planYear": { "$ref": "#/$defs/RangeNumber" }, "validFrom": { "$ref": "#/$defs/RangeDate" }, "validTo": { "$ref": "#/$defs/RangeDate" }, "birthCost": { "$ref": "#/$defs/RangeNumber" }, "diabetesCost": { "$ref": "#/$defs/RangeNumber" }, "fractureCost": { "$ref": "#/$defs/RangeNumber" }, "deductible": { "$ref": "#/$defs/RangeNumber" }, "copay": { "$ref": "#/$defs/RangeNumber" }, "familyDeductible": { "$ref": "#/$defs/RangeNumber" }, "drugDeductible": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/RangeNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/RangeNumber" }, "coinsurance": { "$ref": "#/$defs/RangeNumber" } } };
-function validate515(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema883 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "revision": { "$ref": "#/$defs/RangeNumber" }, "creationDate": { "$ref": "#/$defs/RangeDate" }, "planYear": { "$ref": "#/$defs/RangeNumber" }, "validFrom": { "$ref": "#/$defs/RangeDate" }, "validTo": { "$ref": "#/$defs/RangeDate" }, "birthCost": { "$ref": "#/$defs/RangeNumber" }, "diabetesCost": { "$ref": "#/$defs/RangeNumber" }, "fractureCost": { "$ref": "#/$defs/RangeNumber" }, "deductible": { "$ref": "#/$defs/RangeNumber" }, "copay": { "$ref": "#/$defs/RangeNumber" }, "familyDeductible": { "$ref": "#/$defs/RangeNumber" }, "drugDeductible": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/RangeNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/RangeNumber" }, "coinsurance": { "$ref": "#/$defs/RangeNumber" } } };
+function validate563(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -18979,10 +19599,10 @@ function validate515(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate515.errors = vErrors;
+  validate563.errors = vErrors;
   return errors === 0;
 }
-function validate517(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate565(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19001,7 +19621,7 @@ function validate517(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark0 = errors;
       const _errs6 = errors;
       if (typeof data0 === "string") {
-        if (!pattern16.test(data0)) {
+        if (!pattern18.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/gt", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -19012,7 +19632,7 @@ function validate517(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark1 = errors;
       const _errs8 = errors;
       if (typeof data0 === "string") {
-        if (!pattern17.test(data0)) {
+        if (!pattern19.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/gt", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -19022,7 +19642,7 @@ function validate517(data, { instancePath = "", parentData, parentDataProperty, 
       valid2 = valid2 || _valid1;
       const _mark2 = errors;
       if (!valid2) {
-        const _chosen0 = func91(data0, instancePath + "/gt", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data0, instancePath + "/gt", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs5;
         if (vErrors !== null) {
           if (_errs5) {
@@ -19065,7 +19685,7 @@ function validate517(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark3 = errors;
       const _errs14 = errors;
       if (typeof data1 === "string") {
-        if (!pattern16.test(data1)) {
+        if (!pattern18.test(data1)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/gte", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -19076,7 +19696,7 @@ function validate517(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark4 = errors;
       const _errs16 = errors;
       if (typeof data1 === "string") {
-        if (!pattern17.test(data1)) {
+        if (!pattern19.test(data1)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/gte", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -19086,7 +19706,7 @@ function validate517(data, { instancePath = "", parentData, parentDataProperty, 
       valid4 = valid4 || _valid3;
       const _mark5 = errors;
       if (!valid4) {
-        const _chosen1 = func91(data1, instancePath + "/gte", vErrors, [_mark3, _mark4, _mark5]);
+        const _chosen1 = func92(data1, instancePath + "/gte", vErrors, [_mark3, _mark4, _mark5]);
         errors = _errs13;
         if (vErrors !== null) {
           if (_errs13) {
@@ -19129,7 +19749,7 @@ function validate517(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark6 = errors;
       const _errs22 = errors;
       if (typeof data2 === "string") {
-        if (!pattern16.test(data2)) {
+        if (!pattern18.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/lt", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -19140,7 +19760,7 @@ function validate517(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark7 = errors;
       const _errs24 = errors;
       if (typeof data2 === "string") {
-        if (!pattern17.test(data2)) {
+        if (!pattern19.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/lt", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -19150,7 +19770,7 @@ function validate517(data, { instancePath = "", parentData, parentDataProperty, 
       valid6 = valid6 || _valid5;
       const _mark8 = errors;
       if (!valid6) {
-        const _chosen2 = func91(data2, instancePath + "/lt", vErrors, [_mark6, _mark7, _mark8]);
+        const _chosen2 = func92(data2, instancePath + "/lt", vErrors, [_mark6, _mark7, _mark8]);
         errors = _errs21;
         if (vErrors !== null) {
           if (_errs21) {
@@ -19193,7 +19813,7 @@ function validate517(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark9 = errors;
       const _errs30 = errors;
       if (typeof data3 === "string") {
-        if (!pattern16.test(data3)) {
+        if (!pattern18.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/lte", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -19204,7 +19824,7 @@ function validate517(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark10 = errors;
       const _errs32 = errors;
       if (typeof data3 === "string") {
-        if (!pattern17.test(data3)) {
+        if (!pattern19.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/lte", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -19214,7 +19834,7 @@ function validate517(data, { instancePath = "", parentData, parentDataProperty, 
       valid8 = valid8 || _valid7;
       const _mark11 = errors;
       if (!valid8) {
-        const _chosen3 = func91(data3, instancePath + "/lte", vErrors, [_mark9, _mark10, _mark11]);
+        const _chosen3 = func92(data3, instancePath + "/lte", vErrors, [_mark9, _mark10, _mark11]);
         errors = _errs29;
         if (vErrors !== null) {
           if (_errs29) {
@@ -19266,10 +19886,10 @@ function validate517(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate517.errors = vErrors;
+  validate565.errors = vErrors;
   return errors === 0;
 }
-function validate514(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate562(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19280,132 +19900,132 @@ function validate514(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema835.properties, key0)) {
+      if (!func3.call(schema883.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["revision", "creationDate", "planYear", "validFrom", "validTo", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate515(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate517(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate517.errors : append(vErrors, validate517.errors);
+      if (!validate565(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate565.errors : append(vErrors, validate565.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate515(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate517(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate517.errors : append(vErrors, validate517.errors);
+      if (!validate565(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate565.errors : append(vErrors, validate565.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate517(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate517.errors : append(vErrors, validate517.errors);
+      if (!validate565(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate565.errors : append(vErrors, validate565.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate515(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate515(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate515(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate515(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate515(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate515(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate515(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate515(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate515(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate515(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate515(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate515(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate515(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate515(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate563(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate563.errors : append(vErrors, validate563.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate514.errors = vErrors;
+  validate562.errors = vErrors;
   return errors === 0;
 }
-var schema845 = { "type": "string", "enum": ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate537(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema893 = { "type": "string", "enum": ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate585(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19423,7 +20043,7 @@ function validate537(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema845.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema893.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.boost !== undefined && func3.call(data, "boost")) {
@@ -19442,11 +20062,11 @@ function validate537(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate537.errors = vErrors;
+  validate585.errors = vErrors;
   return errors === 0;
 }
-var schema847 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "planId": { "$ref": "#/$defs/TermText" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
-function validate539(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema895 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "planId": { "$ref": "#/$defs/TermText" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
+function validate587(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19457,95 +20077,95 @@ function validate539(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema847.properties, key0)) {
+      if (!func3.call(schema895.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planId", "_org", "objectId", "objectType", "planType", "planName.keyword", "issuer", "state", "market", "metalLevel", "name.keyword", "code", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate442(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate442(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate442(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate442(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate442(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate442(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate442(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate442(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate442(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate442(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate442(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate442(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate442(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate490(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate490.errors : append(vErrors, validate490.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate539.errors = vErrors;
+  validate587.errors = vErrors;
   return errors === 0;
 }
-function validate554(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate602(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19558,8 +20178,8 @@ function validate554(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.values !== undefined && func3.call(data, "values")) {
-      if (!validate494(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
@@ -19579,11 +20199,11 @@ function validate554(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate554.errors = vErrors;
+  validate602.errors = vErrors;
   return errors === 0;
 }
-var wrapper0 = { validate: validate379 };
-function validate558(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var wrapper0 = { validate: validate427 };
+function validate606(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -19643,7 +20263,7 @@ function validate558(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -19668,10 +20288,10 @@ function validate558(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate558.errors = vErrors;
+  validate606.errors = vErrors;
   return errors === 0;
 }
-function validate557(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate605(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19681,26 +20301,26 @@ function validate557(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.must !== undefined && func3.call(data, "must")) {
-      if (!validate558(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate558.errors : append(vErrors, validate558.errors);
+      if (!validate606(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate606.errors : append(vErrors, validate606.errors);
         errors = vErrors.length;
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate558(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate558.errors : append(vErrors, validate558.errors);
+      if (!validate606(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate606.errors : append(vErrors, validate606.errors);
         errors = vErrors.length;
       }
     }
     if (data.should !== undefined && func3.call(data, "should")) {
-      if (!validate558(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate558.errors : append(vErrors, validate558.errors);
+      if (!validate606(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate606.errors : append(vErrors, validate606.errors);
         errors = vErrors.length;
       }
     }
     if (data.must_not !== undefined && func3.call(data, "must_not")) {
-      if (!validate558(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate558.errors : append(vErrors, validate558.errors);
+      if (!validate606(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate606.errors : append(vErrors, validate606.errors);
         errors = vErrors.length;
       }
     }
@@ -19734,16 +20354,16 @@ function validate557(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate557.errors = vErrors;
+  validate605.errors = vErrors;
   return errors === 0;
 }
-var schema853 = { "type": "object", "additionalProperties": false, "required": ["type", "query"], "properties": { "type": { "$ref": "#/$defs/ChildRelation" }, "query": { "$ref": "#/$defs/SearchQuery" }, "score_mode": { "type": "string", "enum": ["none", "avg", "sum", "max", "min"] }, "min_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "max_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "inner_hits": { "$ref": "#/$defs/SearchInnerHits" }, "boost": { "$ref": "#/$defs/Boost" } } };
-var schema854 = { "type": "string", "enum": ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-var schema858 = { "type": "string", "enum": ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-var schema859 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_score": { "$ref": "#/$defs/SortOrder" }, "planId": { "$ref": "#/$defs/SortOrder" }, "revision": { "$ref": "#/$defs/SortOrder" }, "_org": { "$ref": "#/$defs/SortOrder" }, "objectId": { "$ref": "#/$defs/SortOrder" }, "objectType": { "$ref": "#/$defs/SortOrder" }, "planType": { "$ref": "#/$defs/SortOrder" }, "creationDate": { "$ref": "#/$defs/SortOrder" }, "planName.keyword": { "$ref": "#/$defs/SortOrder" }, "issuer": { "$ref": "#/$defs/SortOrder" }, "planYear": { "$ref": "#/$defs/SortOrder" }, "validFrom": { "$ref": "#/$defs/SortOrder" }, "validTo": { "$ref": "#/$defs/SortOrder" }, "state": { "$ref": "#/$defs/SortOrder" }, "market": { "$ref": "#/$defs/SortOrder" }, "metalLevel": { "$ref": "#/$defs/SortOrder" }, "birthCost": { "$ref": "#/$defs/SortOrder" }, "diabetesCost": { "$ref": "#/$defs/SortOrder" }, "fractureCost": { "$ref": "#/$defs/SortOrder" }, "deductible": { "$ref": "#/$defs/SortOrder" }, "copay": { "$ref": "#/$defs/SortOrder" }, "familyDeductible": { "$ref": "#/$defs/SortOrder" }, "drugDeductible": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductible": { "$ref": "#/$defs/SortOrder" }, "outOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/SortOrder" }, "name.keyword": { "$ref": "#/$defs/SortOrder" }, "code": { "$ref": "#/$defs/SortOrder" }, "covered": { "$ref": "#/$defs/SortOrder" }, "coinsurance": { "$ref": "#/$defs/SortOrder" }, "deductibleApplies": { "$ref": "#/$defs/SortOrder" } } };
-var schema860 = { "anyOf": [{ "title": "asc or desc", "type": "string", "enum": ["asc", "desc"] }, { "title": "an object with order", "$ref": "#/$defs/SortOrderOptions" }] };
-var schema861 = { "type": "object", "additionalProperties": false, "required": ["order"], "properties": { "order": { "type": "string", "enum": ["asc", "desc"] }, "missing": { "type": "string", "enum": ["_first", "_last"] } } };
-function validate568(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema901 = { "type": "object", "additionalProperties": false, "required": ["type", "query"], "properties": { "type": { "$ref": "#/$defs/ChildRelation" }, "query": { "$ref": "#/$defs/SearchQuery" }, "score_mode": { "type": "string", "enum": ["none", "avg", "sum", "max", "min"] }, "min_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "max_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "inner_hits": { "$ref": "#/$defs/SearchInnerHits" }, "boost": { "$ref": "#/$defs/Boost" } } };
+var schema902 = { "type": "string", "enum": ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+var schema906 = { "type": "string", "enum": ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema907 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_score": { "$ref": "#/$defs/SortOrder" }, "planId": { "$ref": "#/$defs/SortOrder" }, "revision": { "$ref": "#/$defs/SortOrder" }, "_org": { "$ref": "#/$defs/SortOrder" }, "objectId": { "$ref": "#/$defs/SortOrder" }, "objectType": { "$ref": "#/$defs/SortOrder" }, "planType": { "$ref": "#/$defs/SortOrder" }, "creationDate": { "$ref": "#/$defs/SortOrder" }, "planName.keyword": { "$ref": "#/$defs/SortOrder" }, "issuer": { "$ref": "#/$defs/SortOrder" }, "planYear": { "$ref": "#/$defs/SortOrder" }, "validFrom": { "$ref": "#/$defs/SortOrder" }, "validTo": { "$ref": "#/$defs/SortOrder" }, "state": { "$ref": "#/$defs/SortOrder" }, "market": { "$ref": "#/$defs/SortOrder" }, "metalLevel": { "$ref": "#/$defs/SortOrder" }, "birthCost": { "$ref": "#/$defs/SortOrder" }, "diabetesCost": { "$ref": "#/$defs/SortOrder" }, "fractureCost": { "$ref": "#/$defs/SortOrder" }, "deductible": { "$ref": "#/$defs/SortOrder" }, "copay": { "$ref": "#/$defs/SortOrder" }, "familyDeductible": { "$ref": "#/$defs/SortOrder" }, "drugDeductible": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductible": { "$ref": "#/$defs/SortOrder" }, "outOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/SortOrder" }, "name.keyword": { "$ref": "#/$defs/SortOrder" }, "code": { "$ref": "#/$defs/SortOrder" }, "covered": { "$ref": "#/$defs/SortOrder" }, "coinsurance": { "$ref": "#/$defs/SortOrder" }, "deductibleApplies": { "$ref": "#/$defs/SortOrder" } } };
+var schema908 = { "anyOf": [{ "title": "asc or desc", "type": "string", "enum": ["asc", "desc"] }, { "title": "an object with order", "$ref": "#/$defs/SortOrderOptions" }] };
+var schema909 = { "type": "object", "additionalProperties": false, "required": ["order"], "properties": { "order": { "type": "string", "enum": ["asc", "desc"] }, "missing": { "type": "string", "enum": ["_first", "_last"] } } };
+function validate616(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -19754,7 +20374,7 @@ function validate568(data, { instancePath = "", parentData, parentDataProperty, 
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "asc" || data === "desc")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema860.anyOf[0].enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema908.anyOf[0].enum }, message: "must be equal to one of the allowed values" });
   }
   var _valid0 = _errs1 === errors;
   valid0 = valid0 || _valid0;
@@ -19775,7 +20395,7 @@ function validate568(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/order", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "asc" || data0 === "desc")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/order", keyword: "enum", params: { allowedValues: schema861.properties.order.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/order", keyword: "enum", params: { allowedValues: schema909.properties.order.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.missing !== undefined && func3.call(data, "missing")) {
@@ -19784,7 +20404,7 @@ function validate568(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "_first" || data1 === "_last")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "enum", params: { allowedValues: schema861.properties.missing.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "enum", params: { allowedValues: schema909.properties.missing.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
@@ -19794,7 +20414,7 @@ function validate568(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -19819,10 +20439,10 @@ function validate568(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate568.errors = vErrors;
+  validate616.errors = vErrors;
   return errors === 0;
 }
-function validate567(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate615(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19833,221 +20453,221 @@ function validate567(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema859.properties, key0)) {
+      if (!func3.call(schema907.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data._score !== undefined && func3.call(data, "_score")) {
-      if (!validate568(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate568(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate568(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate568(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate568(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate568(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate568(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate568(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate568(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate568(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate568(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate568(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate568(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate568(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate568(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate568(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate568(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate568(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate568(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate568(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate568(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate568(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate568(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate568(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate568(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate568(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate568(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate568(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate568(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate568(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate568(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate568(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate568(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate568(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate616(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate567.errors = vErrors;
+  validate615.errors = vErrors;
   return errors === 0;
 }
-function validate566(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate614(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -20081,21 +20701,21 @@ function validate566(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "_score" || data0 === "planId" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema858.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema906.enum }, message: "must be equal to one of the allowed values" });
         }
         var _valid1 = _errs6 === errors;
         valid3 = valid3 || _valid1;
         const _mark1 = errors;
         const _errs9 = errors;
-        if (!validate567(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate567.errors : append(vErrors, validate567.errors);
+        if (!validate615(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate615.errors : append(vErrors, validate615.errors);
           errors = vErrors.length;
         }
         var _valid2 = _errs9 === errors;
         valid3 = valid3 || _valid2;
         const _mark2 = errors;
         if (!valid3) {
-          const _chosen0 = func91(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
+          const _chosen0 = func92(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
           errors = _errs5;
           if (vErrors !== null) {
             if (_errs5) {
@@ -20135,11 +20755,11 @@ function validate566(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate566.errors = vErrors;
+  validate614.errors = vErrors;
   return errors === 0;
 }
-var schema862 = { "type": "object", "additionalProperties": false, "required": ["fields"], "properties": { "fields": { "$ref": "#/$defs/HighlightFields" }, "pre_tags": { "$ref": "#/$defs/HighlightTags" }, "post_tags": { "$ref": "#/$defs/HighlightTags" }, "encoder": { "type": "string", "enum": ["default", "html"] } } };
-function validate606(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema910 = { "type": "object", "additionalProperties": false, "required": ["fields"], "properties": { "fields": { "$ref": "#/$defs/HighlightFields" }, "pre_tags": { "$ref": "#/$defs/HighlightTags" }, "post_tags": { "$ref": "#/$defs/HighlightTags" }, "encoder": { "type": "string", "enum": ["default", "html"] } } };
+function validate654(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20234,10 +20854,10 @@ function validate606(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate606.errors = vErrors;
+  validate654.errors = vErrors;
   return errors === 0;
 }
-function validate605(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate653(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20250,8 +20870,8 @@ function validate605(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.fields !== undefined && func3.call(data, "fields")) {
-      if (!validate606(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate606.errors : append(vErrors, validate606.errors);
+      if (!validate654(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate654.errors : append(vErrors, validate654.errors);
         errors = vErrors.length;
       }
     }
@@ -20287,7 +20907,7 @@ function validate605(data, { instancePath = "", parentData, parentDataProperty, 
               if (data2.length < 2 && func0(data2) < 1) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/pre_tags/" + i0, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
               }
-              if (!pattern28.test(data2)) {
+              if (!pattern30.test(data2)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/pre_tags/" + i0, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
               }
             } else {
@@ -20344,7 +20964,7 @@ function validate605(data, { instancePath = "", parentData, parentDataProperty, 
               if (data4.length < 2 && func0(data4) < 1) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/post_tags/" + i1, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
               }
-              if (!pattern28.test(data4)) {
+              if (!pattern30.test(data4)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/post_tags/" + i1, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
               }
             } else {
@@ -20375,17 +20995,17 @@ function validate605(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/encoder", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data5 === "default" || data5 === "html")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/encoder", keyword: "enum", params: { allowedValues: schema862.properties.encoder.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/encoder", keyword: "enum", params: { allowedValues: schema910.properties.encoder.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate605.errors = vErrors;
+  validate653.errors = vErrors;
   return errors === 0;
 }
-var schema869 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate611(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema917 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate659(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -20415,7 +21035,7 @@ function validate611(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema869.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema917.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -20432,10 +21052,10 @@ function validate611(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate611.errors = vErrors;
+  validate659.errors = vErrors;
   return errors === 0;
 }
-function validate610(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate658(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20445,24 +21065,24 @@ function validate610(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.includes !== undefined && func3.call(data, "includes")) {
-      if (!validate611(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate611.errors : append(vErrors, validate611.errors);
+      if (!validate659(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate659.errors : append(vErrors, validate659.errors);
         errors = vErrors.length;
       }
     }
     if (data.excludes !== undefined && func3.call(data, "excludes")) {
-      if (!validate611(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate611.errors : append(vErrors, validate611.errors);
+      if (!validate659(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate659.errors : append(vErrors, validate659.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate610.errors = vErrors;
+  validate658.errors = vErrors;
   return errors === 0;
 }
-function validate609(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate657(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -20480,7 +21100,7 @@ function validate609(data, { instancePath = "", parentData, parentDataProperty, 
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "_org" || data === "objectId" || data === "objectType" || data === "planType" || data === "creationDate" || data === "planName" || data === "issuer" || data === "planYear" || data === "validFrom" || data === "validTo" || data === "state" || data === "market" || data === "metalLevel" || data === "birthCost" || data === "diabetesCost" || data === "fractureCost" || data === "deductible" || data === "copay" || data === "familyDeductible" || data === "drugDeductible" || data === "familyDrugDeductible" || data === "outOfPocketLimit" || data === "familyOutOfPocketLimit" || data === "familyDeductiblePerPerson" || data === "familyDrugDeductiblePerPerson" || data === "familyOutOfPocketLimitPerPerson" || data === "name" || data === "code" || data === "covered" || data === "coinsurance" || data === "deductibleApplies")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema869.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema917.enum }, message: "must be equal to one of the allowed values" });
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
@@ -20513,7 +21133,7 @@ function validate609(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema869.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema917.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -20534,15 +21154,15 @@ function validate609(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid2;
   const _mark3 = errors;
   const _errs14 = errors;
-  if (!validate610(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate610.errors : append(vErrors, validate610.errors);
+  if (!validate658(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate658.errors : append(vErrors, validate658.errors);
     errors = vErrors.length;
   }
   var _valid4 = _errs14 === errors;
   valid0 = valid0 || _valid4;
   const _mark4 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -20567,10 +21187,10 @@ function validate609(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate609.errors = vErrors;
+  validate657.errors = vErrors;
   return errors === 0;
 }
-function validate565(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate613(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20588,7 +21208,7 @@ function validate565(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern25.test(data0)) {
+        if (!pattern27.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"' });
         }
       } else {
@@ -20610,30 +21230,30 @@ function validate565(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate566(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate566.errors : append(vErrors, validate566.errors);
+      if (!validate614(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate614.errors : append(vErrors, validate614.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate605(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate605.errors : append(vErrors, validate605.errors);
+      if (!validate653(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate653.errors : append(vErrors, validate653.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate609(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate609.errors : append(vErrors, validate609.errors);
+      if (!validate657(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate657.errors : append(vErrors, validate657.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate565.errors = vErrors;
+  validate613.errors = vErrors;
   return errors === 0;
 }
-function validate564(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate612(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20654,7 +21274,7 @@ function validate564(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema854.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema902.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
@@ -20669,7 +21289,7 @@ function validate564(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/score_mode", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data2 === "none" || data2 === "avg" || data2 === "sum" || data2 === "max" || data2 === "min")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score_mode", keyword: "enum", params: { allowedValues: schema853.properties.score_mode.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score_mode", keyword: "enum", params: { allowedValues: schema901.properties.score_mode.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.min_children !== undefined && func3.call(data, "min_children")) {
@@ -20701,8 +21321,8 @@ function validate564(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate565(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate565.errors : append(vErrors, validate565.errors);
+      if (!validate613(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate613.errors : append(vErrors, validate613.errors);
         errors = vErrors.length;
       }
     }
@@ -20722,11 +21342,11 @@ function validate564(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate564.errors = vErrors;
+  validate612.errors = vErrors;
   return errors === 0;
 }
-var schema876 = { "type": "string", "enum": ["plan", "linkedPlanService", "linkedPlanServices"] };
-function validate618(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema924 = { "type": "string", "enum": ["plan", "linkedPlanService", "linkedPlanServices"] };
+function validate666(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20747,7 +21367,7 @@ function validate618(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/parent_type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "plan" || data0 === "linkedPlanService" || data0 === "linkedPlanServices")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/parent_type", keyword: "enum", params: { allowedValues: schema876.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/parent_type", keyword: "enum", params: { allowedValues: schema924.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
@@ -20762,8 +21382,8 @@ function validate618(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate565(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate565.errors : append(vErrors, validate565.errors);
+      if (!validate613(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate613.errors : append(vErrors, validate613.errors);
         errors = vErrors.length;
       }
     }
@@ -20783,10 +21403,10 @@ function validate618(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate618.errors = vErrors;
+  validate666.errors = vErrors;
   return errors === 0;
 }
-function validate621(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate669(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20807,7 +21427,7 @@ function validate621(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema854.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema902.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.id !== undefined && func3.call(data, "id")) {
@@ -20819,7 +21439,7 @@ function validate621(data, { instancePath = "", parentData, parentDataProperty, 
         if (data1.length < 2 && func0(data1) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/id", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data1)) {
+        if (!pattern30.test(data1)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/id", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -20842,10 +21462,10 @@ function validate621(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate621.errors = vErrors;
+  validate669.errors = vErrors;
   return errors === 0;
 }
-function validate623(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate671(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20870,10 +21490,10 @@ function validate623(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate623.errors = vErrors;
+  validate671.errors = vErrors;
   return errors === 0;
 }
-function validate379(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate427(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20884,104 +21504,104 @@ function validate379(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema764.properties, key0)) {
+      if (!func3.call(schema812.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["match", "match_phrase", "multi_match", "term", "terms", "range", "exists", "prefix", "ids", "bool", "has_child", "has_parent", "parent_id", "match_all"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.match !== undefined && func3.call(data, "match")) {
-      if (!validate380(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate380.errors : append(vErrors, validate380.errors);
+      if (!validate428(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate428.errors : append(vErrors, validate428.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_phrase !== undefined && func3.call(data, "match_phrase")) {
-      if (!validate432(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
+      if (!validate480(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate480.errors : append(vErrors, validate480.errors);
         errors = vErrors.length;
       }
     }
     if (data.multi_match !== undefined && func3.call(data, "multi_match")) {
-      if (!validate439(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
+      if (!validate487(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.term !== undefined && func3.call(data, "term")) {
-      if (!validate441(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate441.errors : append(vErrors, validate441.errors);
+      if (!validate489(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate489.errors : append(vErrors, validate489.errors);
         errors = vErrors.length;
       }
     }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate493(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate493.errors : append(vErrors, validate493.errors);
+      if (!validate541(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate541.errors : append(vErrors, validate541.errors);
         errors = vErrors.length;
       }
     }
     if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate514(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate514.errors : append(vErrors, validate514.errors);
+      if (!validate562(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate562.errors : append(vErrors, validate562.errors);
         errors = vErrors.length;
       }
     }
     if (data.exists !== undefined && func3.call(data, "exists")) {
-      if (!validate537(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate537.errors : append(vErrors, validate537.errors);
+      if (!validate585(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate585.errors : append(vErrors, validate585.errors);
         errors = vErrors.length;
       }
     }
     if (data.prefix !== undefined && func3.call(data, "prefix")) {
-      if (!validate539(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate539.errors : append(vErrors, validate539.errors);
+      if (!validate587(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate587.errors : append(vErrors, validate587.errors);
         errors = vErrors.length;
       }
     }
     if (data.ids !== undefined && func3.call(data, "ids")) {
-      if (!validate554(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate554.errors : append(vErrors, validate554.errors);
+      if (!validate602(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate602.errors : append(vErrors, validate602.errors);
         errors = vErrors.length;
       }
     }
     if (data.bool !== undefined && func3.call(data, "bool")) {
-      if (!validate557(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate557.errors : append(vErrors, validate557.errors);
+      if (!validate605(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate605.errors : append(vErrors, validate605.errors);
         errors = vErrors.length;
       }
     }
     if (data.has_child !== undefined && func3.call(data, "has_child")) {
-      if (!validate564(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate564.errors : append(vErrors, validate564.errors);
+      if (!validate612(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate612.errors : append(vErrors, validate612.errors);
         errors = vErrors.length;
       }
     }
     if (data.has_parent !== undefined && func3.call(data, "has_parent")) {
-      if (!validate618(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
+      if (!validate666(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate666.errors : append(vErrors, validate666.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent_id !== undefined && func3.call(data, "parent_id")) {
-      if (!validate621(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate621.errors : append(vErrors, validate621.errors);
+      if (!validate669(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate669.errors : append(vErrors, validate669.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_all !== undefined && func3.call(data, "match_all")) {
-      if (!validate623(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate623.errors : append(vErrors, validate623.errors);
+      if (!validate671(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate671.errors : append(vErrors, validate671.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate379.errors = vErrors;
+  validate427.errors = vErrors;
   return errors === 0;
 }
-var schema886 = { "type": "object", "additionalProperties": false, "properties": { "terms": { "$ref": "#/$defs/TermsAggregation" }, "stats": { "$ref": "#/$defs/StatsAggregation" }, "percentiles": { "$ref": "#/$defs/PercentilesAggregation" }, "range": { "$ref": "#/$defs/RangeAggregation" }, "histogram": { "$ref": "#/$defs/HistogramAggregation" }, "date_histogram": { "$ref": "#/$defs/DateHistogramAggregation" }, "filter": { "$ref": "#/$defs/SearchQuery" }, "children": { "$ref": "#/$defs/JoinAggregation" }, "parent": { "$ref": "#/$defs/JoinAggregation" }, "aggs": { "$ref": "#/$defs/SearchAggregations" } } };
-var schema887 = { "type": "object", "additionalProperties": false, "required": ["field"], "properties": { "field": { "$ref": "#/$defs/GroupField" }, "size": { "type": "integer", "minimum": 1, "maximum": 100 }, "missing": { "anyOf": [{ "title": "a text", "$ref": "#/$defs/SearchText" }, { "title": "a number", "type": "number" }, { "title": "a boolean", "type": "boolean" }] }, "order": { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_count": { "type": "string", "enum": ["desc"] }, "_key": { "type": "string", "enum": ["asc", "desc"] } } } } };
-var schema888 = { "type": "string", "enum": ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate629(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema934 = { "type": "object", "additionalProperties": false, "properties": { "terms": { "$ref": "#/$defs/TermsAggregation" }, "stats": { "$ref": "#/$defs/StatsAggregation" }, "percentiles": { "$ref": "#/$defs/PercentilesAggregation" }, "range": { "$ref": "#/$defs/RangeAggregation" }, "histogram": { "$ref": "#/$defs/HistogramAggregation" }, "date_histogram": { "$ref": "#/$defs/DateHistogramAggregation" }, "filter": { "$ref": "#/$defs/SearchQuery" }, "children": { "$ref": "#/$defs/JoinAggregation" }, "parent": { "$ref": "#/$defs/JoinAggregation" }, "aggs": { "$ref": "#/$defs/SearchAggregations" } } };
+var schema935 = { "type": "object", "additionalProperties": false, "required": ["field"], "properties": { "field": { "$ref": "#/$defs/GroupField" }, "size": { "type": "integer", "minimum": 1, "maximum": 100 }, "missing": { "anyOf": [{ "title": "a text", "$ref": "#/$defs/SearchText" }, { "title": "a number", "type": "number" }, { "title": "a boolean", "type": "boolean" }] }, "order": { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_count": { "type": "string", "enum": ["desc"] }, "_key": { "type": "string", "enum": ["asc", "desc"] } } } } };
+var schema936 = { "type": "string", "enum": ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate677(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20999,7 +21619,7 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema888.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema936.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.size !== undefined && func3.call(data, "size")) {
@@ -21029,7 +21649,7 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
         if (data2.length < 2 && func0(data2) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data2)) {
+        if (!pattern30.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -21053,7 +21673,7 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
       valid2 = valid2 || _valid2;
       const _mark3 = errors;
       if (!valid2) {
-        const _chosen0 = func91(data2, instancePath + "/missing", vErrors, [_mark0, _mark1, _mark2, _mark3]);
+        const _chosen0 = func92(data2, instancePath + "/missing", vErrors, [_mark0, _mark1, _mark2, _mark3]);
         errors = _errs8;
         if (vErrors !== null) {
           if (_errs8) {
@@ -21099,7 +21719,7 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_count", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data4 === "desc")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_count", keyword: "enum", params: { allowedValues: schema887.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_count", keyword: "enum", params: { allowedValues: schema935.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data3._key !== undefined && func3.call(data3, "_key")) {
@@ -21108,7 +21728,7 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_key", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data5 === "asc" || data5 === "desc")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_key", keyword: "enum", params: { allowedValues: schema887.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_key", keyword: "enum", params: { allowedValues: schema935.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -21118,11 +21738,11 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate629.errors = vErrors;
+  validate677.errors = vErrors;
   return errors === 0;
 }
-var schema891 = { "type": "string", "enum": ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
-function validate631(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema939 = { "type": "string", "enum": ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
+function validate679(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21140,16 +21760,16 @@ function validate631(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema891.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema939.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate631.errors = vErrors;
+  validate679.errors = vErrors;
   return errors === 0;
 }
-function validate633(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate681(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21167,7 +21787,7 @@ function validate633(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema891.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema939.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.percents !== undefined && func3.call(data, "percents")) {
@@ -21227,10 +21847,10 @@ function validate633(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate633.errors = vErrors;
+  validate681.errors = vErrors;
   return errors === 0;
 }
-function validate635(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate683(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21251,7 +21871,7 @@ function validate635(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema891.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema939.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.ranges !== undefined && func3.call(data, "ranges")) {
@@ -21297,7 +21917,7 @@ function validate635(data, { instancePath = "", parentData, parentDataProperty, 
                   if (data3.length < 2 && func0(data3) < 1) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/ranges/" + i0 + "/key", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                   }
-                  if (!pattern25.test(data3)) {
+                  if (!pattern27.test(data3)) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/ranges/" + i0 + "/key", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"' });
                   }
                 } else {
@@ -21341,10 +21961,10 @@ function validate635(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate635.errors = vErrors;
+  validate683.errors = vErrors;
   return errors === 0;
 }
-function validate637(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate685(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21368,7 +21988,7 @@ function validate637(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema891.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema939.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.interval !== undefined && func3.call(data, "interval")) {
@@ -21428,12 +22048,12 @@ function validate637(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate637.errors = vErrors;
+  validate685.errors = vErrors;
   return errors === 0;
 }
-var schema899 = { "type": "object", "additionalProperties": false, "required": ["field", "calendar_interval", "hard_bounds"], "properties": { "field": { "$ref": "#/$defs/DateField" }, "calendar_interval": { "type": "string", "enum": ["day", "week", "month", "quarter", "year"] }, "min_doc_count": { "type": "integer", "minimum": 0, "maximum": 1e6 }, "hard_bounds": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "$ref": "#/$defs/CalendarDate" }, "max": { "$ref": "#/$defs/CalendarDate" } } } } };
-var schema900 = { "type": "string", "enum": ["creationDate", "validFrom", "validTo"] };
-function validate639(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema947 = { "type": "object", "additionalProperties": false, "required": ["field", "calendar_interval", "hard_bounds"], "properties": { "field": { "$ref": "#/$defs/DateField" }, "calendar_interval": { "type": "string", "enum": ["day", "week", "month", "quarter", "year"] }, "min_doc_count": { "type": "integer", "minimum": 0, "maximum": 1e6 }, "hard_bounds": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "$ref": "#/$defs/CalendarDate" }, "max": { "$ref": "#/$defs/CalendarDate" } } } } };
+var schema948 = { "type": "string", "enum": ["creationDate", "validFrom", "validTo"] };
+function validate687(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21457,7 +22077,7 @@ function validate639(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "creationDate" || data0 === "validFrom" || data0 === "validTo")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema900.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema948.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.calendar_interval !== undefined && func3.call(data, "calendar_interval")) {
@@ -21466,7 +22086,7 @@ function validate639(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/calendar_interval", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "day" || data1 === "week" || data1 === "month" || data1 === "quarter" || data1 === "year")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/calendar_interval", keyword: "enum", params: { allowedValues: schema899.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/calendar_interval", keyword: "enum", params: { allowedValues: schema947.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.min_doc_count !== undefined && func3.call(data, "min_doc_count")) {
@@ -21504,7 +22124,7 @@ function validate639(data, { instancePath = "", parentData, parentDataProperty, 
           const _mark0 = errors;
           const _errs16 = errors;
           if (typeof data4 === "string") {
-            if (!pattern16.test(data4)) {
+            if (!pattern18.test(data4)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/hard_bounds/min", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
             }
           } else {
@@ -21515,7 +22135,7 @@ function validate639(data, { instancePath = "", parentData, parentDataProperty, 
           const _mark1 = errors;
           const _errs18 = errors;
           if (typeof data4 === "string") {
-            if (!pattern17.test(data4)) {
+            if (!pattern19.test(data4)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/hard_bounds/min", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
             }
           } else {
@@ -21525,7 +22145,7 @@ function validate639(data, { instancePath = "", parentData, parentDataProperty, 
           valid4 = valid4 || _valid1;
           const _mark2 = errors;
           if (!valid4) {
-            const _chosen0 = func91(data4, instancePath + "/hard_bounds/min", vErrors, [_mark0, _mark1, _mark2]);
+            const _chosen0 = func92(data4, instancePath + "/hard_bounds/min", vErrors, [_mark0, _mark1, _mark2]);
             errors = _errs15;
             if (vErrors !== null) {
               if (_errs15) {
@@ -21568,7 +22188,7 @@ function validate639(data, { instancePath = "", parentData, parentDataProperty, 
           const _mark3 = errors;
           const _errs24 = errors;
           if (typeof data5 === "string") {
-            if (!pattern16.test(data5)) {
+            if (!pattern18.test(data5)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/hard_bounds/max", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
             }
           } else {
@@ -21579,7 +22199,7 @@ function validate639(data, { instancePath = "", parentData, parentDataProperty, 
           const _mark4 = errors;
           const _errs26 = errors;
           if (typeof data5 === "string") {
-            if (!pattern17.test(data5)) {
+            if (!pattern19.test(data5)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/hard_bounds/max", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
             }
           } else {
@@ -21589,7 +22209,7 @@ function validate639(data, { instancePath = "", parentData, parentDataProperty, 
           valid6 = valid6 || _valid3;
           const _mark5 = errors;
           if (!valid6) {
-            const _chosen1 = func91(data5, instancePath + "/hard_bounds/max", vErrors, [_mark3, _mark4, _mark5]);
+            const _chosen1 = func92(data5, instancePath + "/hard_bounds/max", vErrors, [_mark3, _mark4, _mark5]);
             errors = _errs23;
             if (vErrors !== null) {
               if (_errs23) {
@@ -21632,10 +22252,10 @@ function validate639(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate639.errors = vErrors;
+  validate687.errors = vErrors;
   return errors === 0;
 }
-function validate642(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate690(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21653,76 +22273,76 @@ function validate642(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema854.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema902.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate642.errors = vErrors;
+  validate690.errors = vErrors;
   return errors === 0;
 }
-var wrapper4 = { validate: validate627 };
-function validate628(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var wrapper4 = { validate: validate675 };
+function validate676(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema886.properties, key0)) {
+      if (!func3.call(schema934.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["terms", "stats", "percentiles", "range", "histogram", "date_histogram", "filter", "children", "parent", "aggs"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate629(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate629.errors : append(vErrors, validate629.errors);
+      if (!validate677(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate677.errors : append(vErrors, validate677.errors);
         errors = vErrors.length;
       }
     }
     if (data.stats !== undefined && func3.call(data, "stats")) {
-      if (!validate631(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate631.errors : append(vErrors, validate631.errors);
+      if (!validate679(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate679.errors : append(vErrors, validate679.errors);
         errors = vErrors.length;
       }
     }
     if (data.percentiles !== undefined && func3.call(data, "percentiles")) {
-      if (!validate633(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate633.errors : append(vErrors, validate633.errors);
+      if (!validate681(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate681.errors : append(vErrors, validate681.errors);
         errors = vErrors.length;
       }
     }
     if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate635(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate635.errors : append(vErrors, validate635.errors);
+      if (!validate683(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate683.errors : append(vErrors, validate683.errors);
         errors = vErrors.length;
       }
     }
     if (data.histogram !== undefined && func3.call(data, "histogram")) {
-      if (!validate637(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate637.errors : append(vErrors, validate637.errors);
+      if (!validate685(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate685.errors : append(vErrors, validate685.errors);
         errors = vErrors.length;
       }
     }
     if (data.date_histogram !== undefined && func3.call(data, "date_histogram")) {
-      if (!validate639(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate639.errors : append(vErrors, validate639.errors);
+      if (!validate687(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate687.errors : append(vErrors, validate687.errors);
         errors = vErrors.length;
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate379(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate379.errors : append(vErrors, validate379.errors);
+      if (!validate427(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate427.errors : append(vErrors, validate427.errors);
         errors = vErrors.length;
       }
     }
     if (data.children !== undefined && func3.call(data, "children")) {
-      if (!validate642(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate642.errors : append(vErrors, validate642.errors);
+      if (!validate690(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate690.errors : append(vErrors, validate690.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent !== undefined && func3.call(data, "parent")) {
-      if (!validate642(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate642.errors : append(vErrors, validate642.errors);
+      if (!validate690(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate690.errors : append(vErrors, validate690.errors);
         errors = vErrors.length;
       }
     }
@@ -21735,10 +22355,10 @@ function validate628(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate628.errors = vErrors;
+  validate676.errors = vErrors;
   return errors === 0;
 }
-function validate627(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate675(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21754,7 +22374,7 @@ function validate627(data, { instancePath = "", parentData, parentDataProperty, 
         if (func0(key0) < 1) {
           errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key0 });
         }
-        if (!pattern25.test(key0)) {
+        if (!pattern27.test(key0)) {
           errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key0 });
         }
       } else {
@@ -21766,29 +22386,29 @@ function validate627(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     for (const key1 of Object.keys(data)) {
-      if (!validate628(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate628.errors : append(vErrors, validate628.errors);
+      if (!validate676(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate676.errors : append(vErrors, validate676.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate627.errors = vErrors;
+  validate675.errors = vErrors;
   return errors === 0;
 }
-function validate1277(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1340(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema763.properties, key0)) {
+      if (!func3.call(schema811.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "size", "sort", "aggs", "highlight", "_source", "track_total_hits", "paged", "cursor"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
-      if (!validate379(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate379.errors : append(vErrors, validate379.errors);
+      if (!validate427(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate427.errors : append(vErrors, validate427.errors);
         errors = vErrors.length;
       }
     }
@@ -21807,26 +22427,26 @@ function validate1277(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate566(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate566.errors : append(vErrors, validate566.errors);
+      if (!validate614(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate614.errors : append(vErrors, validate614.errors);
         errors = vErrors.length;
       }
     }
     if (data.aggs !== undefined && func3.call(data, "aggs")) {
-      if (!validate627(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate605(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate605.errors : append(vErrors, validate605.errors);
+      if (!validate653(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate653.errors : append(vErrors, validate653.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate609(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate609.errors : append(vErrors, validate609.errors);
+      if (!validate657(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate657.errors : append(vErrors, validate657.errors);
         errors = vErrors.length;
       }
     }
@@ -21858,7 +22478,7 @@ function validate1277(data, { instancePath = "", parentData, parentDataProperty,
       valid1 = valid1 || _valid1;
       const _mark2 = errors;
       if (!valid1) {
-        const _chosen0 = func91(data6, instancePath + "/track_total_hits", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data6, instancePath + "/track_total_hits", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs10;
         if (vErrors !== null) {
           if (_errs10) {
@@ -21905,24 +22525,24 @@ function validate1277(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1277.errors = vErrors;
+  validate1340.errors = vErrors;
   return errors === 0;
 }
-function validate1276(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1339(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1277(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1277.errors : append(vErrors, validate1277.errors);
+  if (!validate1340(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1340.errors : append(vErrors, validate1340.errors);
     errors = vErrors.length;
   }
-  validate1276.errors = vErrors;
+  validate1339.errors = vErrors;
   return errors === 0;
 }
-var checkSearchResult = validate1284;
-var schema1142 = { "type": "object", "additionalProperties": false, "required": ["value", "relation"], "properties": { "value": { "type": "integer", "minimum": 0 }, "relation": { "type": "string", "enum": ["eq", "gte"] } } };
-var schema1143 = { "type": "object", "additionalProperties": false, "required": ["objectId", "relation", "planId", "revision", "etag", "score"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "relation": { "$ref": "#/$defs/Relation" }, "planId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "parentId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "score": { "type": ["number", "null"] }, "sort": { "type": "array", "items": { "type": ["string", "number", "boolean", "null"] } }, "source": { "type": "object", "additionalProperties": true }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "innerHits": { "type": "object", "additionalProperties": { "$ref": "#/$defs/SearchInnerResult" } } } };
-var wrapper5 = { validate: validate1059 };
-function validate1060(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSearchResult = validate1347;
+var schema1190 = { "type": "object", "additionalProperties": false, "required": ["value", "relation"], "properties": { "value": { "type": "integer", "minimum": 0 }, "relation": { "type": "string", "enum": ["eq", "gte"] } } };
+var schema1191 = { "type": "object", "additionalProperties": false, "required": ["objectId", "relation", "planId", "revision", "etag", "score"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "relation": { "$ref": "#/$defs/Relation" }, "planId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "parentId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "score": { "type": ["number", "null"] }, "sort": { "type": "array", "items": { "type": ["string", "number", "boolean", "null"] } }, "source": { "type": "object", "additionalProperties": true }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "innerHits": { "type": "object", "additionalProperties": { "$ref": "#/$defs/SearchInnerResult" } } } };
+var wrapper5 = { validate: validate1107 };
+function validate1108(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21968,7 +22588,7 @@ function validate1060(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data2 === "eq" || data2 === "gte")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1142.properties.relation.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1190.properties.relation.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -22022,10 +22642,10 @@ function validate1060(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1060.errors = vErrors;
+  validate1108.errors = vErrors;
   return errors === 0;
 }
-function validate1059(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1107(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22048,7 +22668,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "score" }, message: "must have required property '" + "score" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1143.properties, key0)) {
+      if (!func3.call(schema1191.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "relation", "planId", "_org", "parentId", "revision", "etag", "score", "sort", "source", "highlight", "innerHits"] }, message: "must NOT have additional properties" });
       }
     }
@@ -22074,7 +22694,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/relation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "plan" || data1 === "planCostShare" || data1 === "linkedPlanService" || data1 === "linkedService" || data1 === "planserviceCostShare" || data1 === "benefit" || data1 === "planCostShares" || data1 === "linkedPlanServices" || data1 === "planserviceCostShares" || data1 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/relation", keyword: "enum", params: { allowedValues: schema800.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/relation", keyword: "enum", params: { allowedValues: schema848.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
@@ -22102,7 +22722,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
         if (data3.length < 2 && func0(data3) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data3)) {
+        if (!pattern7.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -22142,7 +22762,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
     if (data.etag !== undefined && func3.call(data, "etag")) {
       let data6 = data.etag;
       if (typeof data6 === "string") {
-        if (!pattern3.test(data6)) {
+        if (!pattern5.test(data6)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/etag", keyword: "pattern", params: { pattern: '^"[A-Za-z0-9._~-]{1,64}"$' }, message: 'must match pattern "' + '^"[A-Za-z0-9._~-]{1,64}"$' + '"' });
         }
       } else {
@@ -22152,7 +22772,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
     if (data.score !== undefined && func3.call(data, "score")) {
       let data7 = data.score;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score", keyword: "type", params: { type: schema1143.properties.score.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score", keyword: "type", params: { type: schema1191.properties.score.type }, message: "must be number,null" });
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
@@ -22162,7 +22782,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
         for (let i0 = 0;i0 < len0; i0++) {
           let data9 = data8[i0];
           if (typeof data9 !== "string" && !(typeof data9 == "number" && isFinite(data9)) && typeof data9 !== "boolean" && data9 !== null) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort/" + i0, keyword: "type", params: { type: schema1143.properties.sort.items.type }, message: "must be string,number,boolean,null" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort/" + i0, keyword: "type", params: { type: schema1191.properties.sort.items.type }, message: "must be string,number,boolean,null" });
           }
         }
       } else {
@@ -22199,8 +22819,8 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
       let data14 = data.innerHits;
       if (data14 && typeof data14 == "object" && !Array.isArray(data14)) {
         for (const key2 of Object.keys(data14)) {
-          if (!validate1060(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate1060.errors : append(vErrors, validate1060.errors);
+          if (!validate1108(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate1108.errors : append(vErrors, validate1108.errors);
             errors = vErrors.length;
           }
         }
@@ -22211,13 +22831,13 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1059.errors = vErrors;
+  validate1107.errors = vErrors;
   return errors === 0;
 }
-var schema1154 = { "type": "object", "additionalProperties": false, "properties": { "buckets": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/SearchBucket" } } }, "otherDocCount": { "type": "integer", "minimum": 0 }, "docCount": { "type": "integer", "minimum": 0 }, "count": { "type": "integer", "minimum": 0 }, "min": { "type": ["number", "null"] }, "max": { "type": ["number", "null"] }, "avg": { "type": ["number", "null"] }, "sum": { "type": "number" }, "percentiles": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["percent", "value"], "properties": { "percent": { "type": "number", "minimum": 0, "maximum": 100 }, "value": { "type": ["number", "null"] } } } } }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
-var schema1155 = { "type": "object", "additionalProperties": false, "required": ["key", "docCount"], "properties": { "key": { "type": ["string", "number", "boolean"] }, "from": { "type": "number" }, "to": { "type": "number" }, "docCount": { "type": "integer", "minimum": 0 }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
-var wrapper6 = { validate: validate1063 };
-function validate1065(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema1202 = { "type": "object", "additionalProperties": false, "properties": { "buckets": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/SearchBucket" } } }, "otherDocCount": { "type": "integer", "minimum": 0 }, "docCount": { "type": "integer", "minimum": 0 }, "count": { "type": "integer", "minimum": 0 }, "min": { "type": ["number", "null"] }, "max": { "type": ["number", "null"] }, "avg": { "type": ["number", "null"] }, "sum": { "type": "number" }, "percentiles": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["percent", "value"], "properties": { "percent": { "type": "number", "minimum": 0, "maximum": 100 }, "value": { "type": ["number", "null"] } } } } }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
+var schema1203 = { "type": "object", "additionalProperties": false, "required": ["key", "docCount"], "properties": { "key": { "type": ["string", "number", "boolean"] }, "from": { "type": "number" }, "to": { "type": "number" }, "docCount": { "type": "integer", "minimum": 0 }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
+var wrapper6 = { validate: validate1111 };
+function validate1113(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22235,7 +22855,7 @@ function validate1065(data, { instancePath = "", parentData, parentDataProperty,
     if (data.key !== undefined && func3.call(data, "key")) {
       let data0 = data.key;
       if (typeof data0 !== "string" && !(typeof data0 == "number" && isFinite(data0)) && typeof data0 !== "boolean") {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/key", keyword: "type", params: { type: schema1155.properties.key.type }, message: "must be string,number,boolean" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/key", keyword: "type", params: { type: schema1203.properties.key.type }, message: "must be string,number,boolean" });
       }
     }
     if (data.from !== undefined && func3.call(data, "from")) {
@@ -22270,15 +22890,15 @@ function validate1065(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1065.errors = vErrors;
+  validate1113.errors = vErrors;
   return errors === 0;
 }
-function validate1064(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1112(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1154.properties, key0)) {
+      if (!func3.call(schema1202.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["buckets", "otherDocCount", "docCount", "count", "min", "max", "avg", "sum", "percentiles", "aggregations"] }, message: "must NOT have additional properties" });
       }
     }
@@ -22306,8 +22926,8 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate1065(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate1065.errors : append(vErrors, validate1065.errors);
+            if (!validate1113(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate1113.errors : append(vErrors, validate1113.errors);
               errors = vErrors.length;
             }
           }
@@ -22362,19 +22982,19 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
     if (data.min !== undefined && func3.call(data, "min")) {
       let data5 = data.min;
       if (!(typeof data5 == "number" && isFinite(data5)) && data5 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/min", keyword: "type", params: { type: schema1154.properties.min.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/min", keyword: "type", params: { type: schema1202.properties.min.type }, message: "must be number,null" });
       }
     }
     if (data.max !== undefined && func3.call(data, "max")) {
       let data6 = data.max;
       if (!(typeof data6 == "number" && isFinite(data6)) && data6 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/max", keyword: "type", params: { type: schema1154.properties.max.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/max", keyword: "type", params: { type: schema1202.properties.max.type }, message: "must be number,null" });
       }
     }
     if (data.avg !== undefined && func3.call(data, "avg")) {
       let data7 = data.avg;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/avg", keyword: "type", params: { type: schema1154.properties.avg.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/avg", keyword: "type", params: { type: schema1202.properties.avg.type }, message: "must be number,null" });
       }
     }
     if (data.sum !== undefined && func3.call(data, "sum")) {
@@ -22436,7 +23056,7 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
               if (data10.value !== undefined && func3.call(data10, "value")) {
                 let data12 = data10.value;
                 if (!(typeof data12 == "number" && isFinite(data12)) && data12 !== null) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1 + "/value", keyword: "type", params: { type: schema1154.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1 + "/value", keyword: "type", params: { type: schema1202.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" });
                 }
               }
             } else {
@@ -22467,26 +23087,26 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1064.errors = vErrors;
+  validate1112.errors = vErrors;
   return errors === 0;
 }
-function validate1063(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1111(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!validate1064(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate1064.errors : append(vErrors, validate1064.errors);
+      if (!validate1112(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate1112.errors : append(vErrors, validate1112.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1063.errors = vErrors;
+  validate1111.errors = vErrors;
   return errors === 0;
 }
-function validate1285(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1348(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22564,7 +23184,7 @@ function validate1285(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data6 === "eq" || data6 === "gte")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1142.properties.relation.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1190.properties.relation.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -22595,8 +23215,8 @@ function validate1285(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data7)) {
           const len1 = data7.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate1059(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate1059.errors : append(vErrors, validate1059.errors);
+            if (!validate1107(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate1107.errors : append(vErrors, validate1107.errors);
               errors = vErrors.length;
             }
           }
@@ -22616,8 +23236,8 @@ function validate1285(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.aggregations !== undefined && func3.call(data, "aggregations")) {
-      if (!validate1063(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate1063.errors : append(vErrors, validate1063.errors);
+      if (!validate1111(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate1111.errors : append(vErrors, validate1111.errors);
         errors = vErrors.length;
       }
     }
@@ -22629,39 +23249,39 @@ function validate1285(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1285.errors = vErrors;
+  validate1348.errors = vErrors;
   return errors === 0;
 }
-function validate1284(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1347(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1285(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1285.errors : append(vErrors, validate1285.errors);
+  if (!validate1348(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1348.errors : append(vErrors, validate1348.errors);
     errors = vErrors.length;
   }
-  validate1284.errors = vErrors;
+  validate1347.errors = vErrors;
   return errors === 0;
 }
-var checkState = validate1289;
-function validate1289(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkState = validate1352;
+function validate1352(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
     if (data.length > 2 && func0(data) > 2) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "maxLength", params: { limit: 2 }, message: "must NOT have more than 2 characters" });
     }
-    if (!pattern22.test(data)) {
+    if (!pattern24.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[A-Z]{2}$" }, message: 'must match pattern "' + "^[A-Z]{2}$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1289.errors = vErrors;
+  validate1352.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryInclude = validate1140;
-var schema1230 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
-function validate1140(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryInclude = validate1189;
+var schema1279 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
+function validate1189(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -22691,7 +23311,7 @@ function validate1140(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "meant")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1230.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1279.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -22708,11 +23328,11 @@ function validate1140(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1140.errors = vErrors;
+  validate1189.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryLimit = validate1141;
-function validate1141(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryLimit = validate1190;
+function validate1190(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -22726,11 +23346,11 @@ function validate1141(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1141.errors = vErrors;
+  validate1190.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestions = validate1290;
-function validate1290(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestions = validate1353;
+function validate1353(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22940,11 +23560,309 @@ function validate1290(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1290.errors = vErrors;
+  validate1353.errors = vErrors;
   return errors === 0;
 }
-var checkWords = validate1291;
-function validate1291(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkTransaction = validate1354;
+var schema221 = { "type": "object", "additionalProperties": false, "required": ["action", "objectId", "revision"], "properties": { "action": { "type": "string", "enum": ["put", "delete", "undo"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "type": "integer", "minimum": 0, "maximum": 9007199254740991 }, "plan": { "$ref": "#/$defs/Plan" } } };
+function validate99(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.action === undefined || !func3.call(data, "action")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "action" }, message: "must have required property '" + "action" + "'" });
+    }
+    if (data.objectId === undefined || !func3.call(data, "objectId")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" });
+    }
+    if (data.revision === undefined || !func3.call(data, "revision")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "revision" }, message: "must have required property '" + "revision" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "action" || key0 === "objectId" || key0 === "revision" || key0 === "plan")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["action", "objectId", "revision", "plan"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.action !== undefined && func3.call(data, "action")) {
+      let data0 = data.action;
+      if (typeof data0 !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/action", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+      if (!(data0 === "put" || data0 === "delete" || data0 === "undo")) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/action", keyword: "enum", params: { allowedValues: schema221.properties.action.enum }, message: "must be equal to one of the allowed values" });
+      }
+    }
+    if (data.objectId !== undefined && func3.call(data, "objectId")) {
+      let data1 = data.objectId;
+      if (typeof data1 === "string") {
+        if (data1.length > 128 && func0(data1) > 128) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "maxLength", params: { limit: 128 }, message: "must NOT have more than 128 characters" });
+        }
+        if (data1.length < 2 && func0(data1) < 1) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+        }
+        if (!pattern0.test(data1)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "pattern", params: { pattern: "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" }, message: 'must match pattern "' + "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.revision !== undefined && func3.call(data, "revision")) {
+      let data2 = data.revision;
+      if (!(typeof data2 == "number" && (!(data2 % 1) && !isNaN(data2)) && isFinite(data2))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data2 == "number" && isFinite(data2)) {
+        if (data2 > 9007199254740991 || isNaN(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "maximum", params: { comparison: "<=", limit: 9007199254740991 }, message: "must be <= 9007199254740991" });
+        }
+        if (data2 < 0 || isNaN(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+    }
+    if (data.plan !== undefined && func3.call(data, "plan")) {
+      if (!validate80(data.plan, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate80.errors : append(vErrors, validate80.errors);
+        errors = vErrors.length;
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate99.errors = vErrors;
+  return errors === 0;
+}
+function validate1355(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.writes === undefined || !func3.call(data, "writes")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "writes" }, message: "must have required property '" + "writes" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "writes" || key0 === "updatesBenchmark")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["writes", "updatesBenchmark"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.writes !== undefined && func3.call(data, "writes")) {
+      let data0 = data.writes;
+      const _errs4 = errors;
+      let valid1 = true;
+      const _errs5 = errors;
+      if (Array.isArray(data0)) {
+        if (data0.length < 51) {
+          errors = (vErrors ??= []).push({});
+        }
+      }
+      var _valid0 = _errs5 === errors;
+      errors = _errs4;
+      if (vErrors !== null) {
+        if (_errs4) {
+          vErrors.length = _errs4;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs6 = errors;
+        if (Array.isArray(data0)) {
+          const len0 = data0.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            if (!validate99(data0[i0], { instancePath: instancePath + "/writes/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate99.errors : append(vErrors, validate99.errors);
+              errors = vErrors.length;
+            }
+          }
+        }
+        var _valid0 = _errs6 === errors;
+        valid1 = _valid0;
+      }
+      if (!valid1) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/writes", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+      }
+      if (Array.isArray(data0)) {
+        if (data0.length > 50) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/writes", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" });
+        }
+        if (data0.length < 1) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/writes", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/writes", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+    if (data.updatesBenchmark !== undefined && func3.call(data, "updatesBenchmark")) {
+      if (typeof data.updatesBenchmark !== "boolean") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/updatesBenchmark", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate1355.errors = vErrors;
+  return errors === 0;
+}
+function validate1354(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1355(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1355.errors : append(vErrors, validate1355.errors);
+    errors = vErrors.length;
+  }
+  validate1354.errors = vErrors;
+  return errors === 0;
+}
+var checkTransactionResult = validate1358;
+var schema229 = { "type": "object", "additionalProperties": false, "required": ["objectId", "outcome", "revision"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "outcome": { "type": "string", "enum": ["created", "replaced", "deleted", "unchanged"] }, "revision": { "type": "integer", "minimum": 0 } } };
+function validate109(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.objectId === undefined || !func3.call(data, "objectId")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" });
+    }
+    if (data.outcome === undefined || !func3.call(data, "outcome")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "outcome" }, message: "must have required property '" + "outcome" + "'" });
+    }
+    if (data.revision === undefined || !func3.call(data, "revision")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "revision" }, message: "must have required property '" + "revision" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "objectId" || key0 === "outcome" || key0 === "revision")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "outcome", "revision"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.objectId !== undefined && func3.call(data, "objectId")) {
+      let data0 = data.objectId;
+      if (typeof data0 === "string") {
+        if (data0.length > 128 && func0(data0) > 128) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "maxLength", params: { limit: 128 }, message: "must NOT have more than 128 characters" });
+        }
+        if (data0.length < 2 && func0(data0) < 1) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+        }
+        if (!pattern0.test(data0)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "pattern", params: { pattern: "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" }, message: 'must match pattern "' + "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.outcome !== undefined && func3.call(data, "outcome")) {
+      let data1 = data.outcome;
+      if (typeof data1 !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+      if (!(data1 === "created" || data1 === "replaced" || data1 === "deleted" || data1 === "unchanged")) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "enum", params: { allowedValues: schema229.properties.outcome.enum }, message: "must be equal to one of the allowed values" });
+      }
+    }
+    if (data.revision !== undefined && func3.call(data, "revision")) {
+      let data2 = data.revision;
+      if (!(typeof data2 == "number" && (!(data2 % 1) && !isNaN(data2)) && isFinite(data2))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data2 == "number" && isFinite(data2)) {
+        if (data2 < 0 || isNaN(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate109.errors = vErrors;
+  return errors === 0;
+}
+function validate1359(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.changeSet === undefined || !func3.call(data, "changeSet")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "changeSet" }, message: "must have required property '" + "changeSet" + "'" });
+    }
+    if (data.items === undefined || !func3.call(data, "items")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "changeSet" || key0 === "items")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["changeSet", "items"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.changeSet !== undefined && func3.call(data, "changeSet")) {
+      let data0 = data.changeSet;
+      if (typeof data0 === "string") {
+        if (!pattern3.test(data0)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/changeSet", keyword: "pattern", params: { pattern: "^[A-Za-z0-9._:~-]{1,128}$" }, message: 'must match pattern "' + "^[A-Za-z0-9._:~-]{1,128}$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/changeSet", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.items !== undefined && func3.call(data, "items")) {
+      let data1 = data.items;
+      const _errs7 = errors;
+      let valid2 = true;
+      const _errs8 = errors;
+      if (Array.isArray(data1)) {
+        if (data1.length < 51) {
+          errors = (vErrors ??= []).push({});
+        }
+      }
+      var _valid0 = _errs8 === errors;
+      errors = _errs7;
+      if (vErrors !== null) {
+        if (_errs7) {
+          vErrors.length = _errs7;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs9 = errors;
+        if (Array.isArray(data1)) {
+          const len0 = data1.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            if (!validate109(data1[i0], { instancePath: instancePath + "/items/" + i0, parentData: data1, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate109.errors : append(vErrors, validate109.errors);
+              errors = vErrors.length;
+            }
+          }
+        }
+        var _valid0 = _errs9 === errors;
+        valid2 = _valid0;
+      }
+      if (!valid2) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+      }
+      if (Array.isArray(data1)) {
+        if (data1.length > 50) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate1359.errors = vErrors;
+  return errors === 0;
+}
+function validate1358(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1359(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1359.errors : append(vErrors, validate1359.errors);
+    errors = vErrors.length;
+  }
+  validate1358.errors = vErrors;
+  return errors === 0;
+}
+var checkWords = validate1362;
+function validate1362(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -22954,33 +23872,35 @@ function validate1291(data, { instancePath = "", parentData, parentDataProperty,
     if (data.length < 2 && func0(data) < 1) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
     }
-    if (!pattern5.test(data)) {
+    if (!pattern7.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1291.errors = vErrors;
+  validate1362.errors = vErrors;
   return errors === 0;
 }
-var checkWorkQueue = validate1292;
-function validate1292(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkWorkQueue = validate1363;
+function validate1363(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "search" || data === "history")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema712.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema762.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1292.errors = vErrors;
+  validate1363.errors = vErrors;
   return errors === 0;
 }
-var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{5}[A-Z]{2}[0-9]{7}$": "must be a HIOS plan ID of 14 characters", "^[1-9][0-9]*$": "must be an RxCUI, which is a number without leading zeros", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
+var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", "^[A-Za-z0-9._:~-]{1,128}$": "must be 1 to 128 letters, digits or . _ : ~ -", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{5}[A-Z]{2}[0-9]{7}$": "must be a HIOS plan ID of 14 characters", "^[1-9][0-9]*$": "must be an RxCUI, which is a number without leading zeros", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
 var checkAge2 = /* @__PURE__ */ listFaults(checkAge, patternWords);
 var checkAmount2 = /* @__PURE__ */ listFaults(checkAmount, patternWords);
 var checkCacheControl2 = /* @__PURE__ */ listFaults(checkCacheControl, patternWords);
 var checkCacheStatus2 = /* @__PURE__ */ listFaults(checkCacheStatus, patternWords);
+var checkChangeSetId2 = /* @__PURE__ */ listFaults(checkChangeSetId, patternWords);
+var checkChangeSets2 = /* @__PURE__ */ listFaults(checkChangeSets, patternWords);
 var checkChanges2 = /* @__PURE__ */ listFaults(checkChanges, patternWords);
 var checkChangesLimit2 = /* @__PURE__ */ listFaults(checkChangesLimit, patternWords);
 var checkCounty2 = /* @__PURE__ */ listFaults(checkCounty, patternWords);
@@ -23000,6 +23920,7 @@ var checkFindPlacesQueryLimit2 = /* @__PURE__ */ listFaults(checkFindPlacesQuery
 var checkFindings2 = /* @__PURE__ */ listFaults(checkFindings, patternWords);
 var checkGetDrugNames200ContentEncoding2 = /* @__PURE__ */ listFaults(checkGetDrugNames200ContentEncoding, patternWords);
 var checkGetDrugNamesHeaderAcceptEncoding2 = /* @__PURE__ */ listFaults(checkGetDrugNamesHeaderAcceptEncoding, patternWords);
+var checkGetManifestQueryLimit2 = /* @__PURE__ */ listFaults(checkGetManifestQueryLimit, patternWords);
 var checkGetMarketPathPlanYear2 = /* @__PURE__ */ listFaults(checkGetMarketPathPlanYear, patternWords);
 var checkGetPlanQueryAsOf2 = /* @__PURE__ */ listFaults(checkGetPlanQueryAsOf, patternWords);
 var checkGroupQuote2 = /* @__PURE__ */ listFaults(checkGroupQuote, patternWords);
@@ -23032,6 +23953,7 @@ var checkListPositionsQueryMarket2 = /* @__PURE__ */ listFaults(checkListPositio
 var checkListPositionsQueryQuarter2 = /* @__PURE__ */ listFaults(checkListPositionsQueryQuarter, patternWords);
 var checkListPositionsQueryWhatIfPercent2 = /* @__PURE__ */ listFaults(checkListPositionsQueryWhatIfPercent, patternWords);
 var checkLocation2 = /* @__PURE__ */ listFaults(checkLocation, patternWords);
+var checkManifest2 = /* @__PURE__ */ listFaults(checkManifest, patternWords);
 var checkMarketDeclaration2 = /* @__PURE__ */ listFaults(checkMarketDeclaration, patternWords);
 var checkMarketPositions2 = /* @__PURE__ */ listFaults(checkMarketPositions, patternWords);
 var checkMergePatch2 = /* @__PURE__ */ listFaults(checkMergePatch, patternWords);
@@ -23046,6 +23968,7 @@ var checkPlan2 = /* @__PURE__ */ listFaults(checkPlan, patternWords);
 var checkPlanMerge2 = /* @__PURE__ */ listFaults(checkPlanMerge, patternWords);
 var checkPlanObject2 = /* @__PURE__ */ listFaults(checkPlanObject, patternWords);
 var checkPlanPage2 = /* @__PURE__ */ listFaults(checkPlanPage, patternWords);
+var checkPlanRevisionPage2 = /* @__PURE__ */ listFaults(checkPlanRevisionPage, patternWords);
 var checkPosition2 = /* @__PURE__ */ listFaults(checkPosition, patternWords);
 var checkPrefer2 = /* @__PURE__ */ listFaults(checkPrefer, patternWords);
 var checkProblem2 = /* @__PURE__ */ listFaults(checkProblem, patternWords);
@@ -23057,6 +23980,7 @@ var checkRedriveCount2 = /* @__PURE__ */ listFaults(checkRedriveCount, patternWo
 var checkRetryAfter2 = /* @__PURE__ */ listFaults(checkRetryAfter, patternWords);
 var checkRevision2 = /* @__PURE__ */ listFaults(checkRevision, patternWords);
 var checkRevisionNumber2 = /* @__PURE__ */ listFaults(checkRevisionNumber, patternWords);
+var checkRevisionOperation2 = /* @__PURE__ */ listFaults(checkRevisionOperation, patternWords);
 var checkRevisionPage2 = /* @__PURE__ */ listFaults(checkRevisionPage, patternWords);
 var checkSearchRequest2 = /* @__PURE__ */ listFaults(checkSearchRequest, patternWords);
 var checkSearchResult2 = /* @__PURE__ */ listFaults(checkSearchResult, patternWords);
@@ -23064,6 +23988,8 @@ var checkState2 = /* @__PURE__ */ listFaults(checkState, patternWords);
 var checkSuggestQueryInclude2 = /* @__PURE__ */ listFaults(checkSuggestQueryInclude, patternWords);
 var checkSuggestQueryLimit2 = /* @__PURE__ */ listFaults(checkSuggestQueryLimit, patternWords);
 var checkSuggestions2 = /* @__PURE__ */ listFaults(checkSuggestions, patternWords);
+var checkTransaction2 = /* @__PURE__ */ listFaults(checkTransaction, patternWords);
+var checkTransactionResult2 = /* @__PURE__ */ listFaults(checkTransactionResult, patternWords);
 var checkWords2 = /* @__PURE__ */ listFaults(checkWords, patternWords);
 var checkWorkQueue2 = /* @__PURE__ */ listFaults(checkWorkQueue, patternWords);
 export {
@@ -23071,6 +23997,8 @@ export {
   checkAmount2 as checkAmount,
   checkCacheControl2 as checkCacheControl,
   checkCacheStatus2 as checkCacheStatus,
+  checkChangeSetId2 as checkChangeSetId,
+  checkChangeSets2 as checkChangeSets,
   checkChanges2 as checkChanges,
   checkChangesLimit2 as checkChangesLimit,
   checkCounty2 as checkCounty,
@@ -23090,6 +24018,7 @@ export {
   checkFindings2 as checkFindings,
   checkGetDrugNames200ContentEncoding2 as checkGetDrugNames200ContentEncoding,
   checkGetDrugNamesHeaderAcceptEncoding2 as checkGetDrugNamesHeaderAcceptEncoding,
+  checkGetManifestQueryLimit2 as checkGetManifestQueryLimit,
   checkGetMarketPathPlanYear2 as checkGetMarketPathPlanYear,
   checkGetPlanQueryAsOf2 as checkGetPlanQueryAsOf,
   checkGroupQuote2 as checkGroupQuote,
@@ -23122,6 +24051,7 @@ export {
   checkListPositionsQueryQuarter2 as checkListPositionsQueryQuarter,
   checkListPositionsQueryWhatIfPercent2 as checkListPositionsQueryWhatIfPercent,
   checkLocation2 as checkLocation,
+  checkManifest2 as checkManifest,
   checkMarketDeclaration2 as checkMarketDeclaration,
   checkMarketPositions2 as checkMarketPositions,
   checkMergePatch2 as checkMergePatch,
@@ -23136,6 +24066,7 @@ export {
   checkPlanMerge2 as checkPlanMerge,
   checkPlanObject2 as checkPlanObject,
   checkPlanPage2 as checkPlanPage,
+  checkPlanRevisionPage2 as checkPlanRevisionPage,
   checkPosition2 as checkPosition,
   checkPrefer2 as checkPrefer,
   checkProblem2 as checkProblem,
@@ -23147,6 +24078,7 @@ export {
   checkRetryAfter2 as checkRetryAfter,
   checkRevision2 as checkRevision,
   checkRevisionNumber2 as checkRevisionNumber,
+  checkRevisionOperation2 as checkRevisionOperation,
   checkRevisionPage2 as checkRevisionPage,
   checkSearchRequest2 as checkSearchRequest,
   checkSearchResult2 as checkSearchResult,
@@ -23154,6 +24086,8 @@ export {
   checkSuggestQueryInclude2 as checkSuggestQueryInclude,
   checkSuggestQueryLimit2 as checkSuggestQueryLimit,
   checkSuggestions2 as checkSuggestions,
+  checkTransaction2 as checkTransaction,
+  checkTransactionResult2 as checkTransactionResult,
   checkWords2 as checkWords,
   checkWorkQueue2 as checkWorkQueue
 };

@@ -10,7 +10,7 @@ export interface Follower {
   reset(): void;
   /** Starts again from the end of the stream, always after a `reset`. */
   restart(recent: Recent): void;
-  /** May do slow work for the next entry in several turns of the event loop. No answer changes yet. Never rejects. */
+  /** May do slow work for a coming entry in several turns of the event loop. No answer changes yet. Never rejects. */
   prepare?(entry: StreamEntry): Promise<void> | undefined;
   /** Applies the next entry. */
   apply(entry: StreamEntry): void;

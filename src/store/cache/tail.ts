@@ -3,17 +3,18 @@ import type { Logger } from '../../lib/log.ts';
 import { untilReplicated } from '../barrier.ts';
 import { type Blocking, untilReady } from '../connection.ts';
 import {
-  type ChangeEntry,
   pageBytes,
   pageEntries,
   parsePrefix,
   type RawEntry,
   readBodies,
+  type StreamEntry,
   toStreamEntry,
   withinBytes,
 } from '../feed/stream.ts';
 import { type Follower, freshMs } from './follower.ts';
 import { type Recent, type RecentDeps, readRecent } from './recent.ts';
+import { type Run, toRuns } from './runs.ts';
 
 /*
  * The loop in which an API process follows the stream of changes.
@@ -31,6 +32,8 @@ import { type Recent, type RecentDeps, readRecent } from './recent.ts';
  * disconnected
  *            No connection, or a read without an answer in time. The position is kept; after the reconnect the tail
  *            continues from it if Redis is the same.
+ *
+ * The entries of a transaction are applied in one turn of the event loop, so no request sees only some of them.
  *
  * After an unreadable entry the followers start again behind it: the entry is skipped, once.
  *
@@ -142,7 +145,10 @@ export class Tail {
     if (headNumber < from) return this.#lose('Redis was rewound');
     if (headNumber > from && found.length === 0) return this.#lose('the stream was emptied');
     const { readable, unreadable } = parsePrefix(found);
-    for (let rest: readonly ChangeEntry[] = readable; rest.length > 0; ) {
+    const runs = toRuns(readable);
+    // A full read may end within a transaction. The next one then begins with it.
+    if (readable.length === pageEntries && runs.length > 1) runs.pop();
+    for (let rest: readonly Run[] = runs; rest.length > 0; ) {
       const page = withinBytes(rest, pageBytes);
       if (!(await this.#takeAll(page))) return this.#lose('a gap in the stream');
       rest = rest.slice(page.length);
@@ -160,19 +166,28 @@ export class Tail {
   }
 
   /** Takes entries with their bodies. Returns false if one does not follow the position, or was trimmed meanwhile. */
-  async #takeAll(entries: readonly ChangeEntry[]): Promise<boolean> {
-    const bodies = await this.#inTime(readBodies(this.#deps.blocking, this.#deps.names, entries));
-    for (const [index, change] of entries.entries()) {
-      const body = bodies[index];
-      if (body === undefined || Number(change.previous) !== this.#position) return false;
-      const entry = toStreamEntry(change, body);
-      for (const follower of this.#deps.followers) {
-        const preparing = follower.prepare?.(entry);
-        if (preparing !== undefined) await preparing;
+  async #takeAll(runs: readonly Run[]): Promise<boolean> {
+    const { blocking, names, followers } = this.#deps;
+    const changes = runs.flatMap(({ entries }) => entries);
+    const bodies = (await this.#inTime(readBodies(blocking, names, changes))).values();
+    for (const run of runs) {
+      const prepared: StreamEntry[] = [];
+      for (const change of run.entries) {
+        const body = bodies.next().value;
+        const position = prepared.at(-1)?.revision ?? this.#position;
+        if (body === undefined || Number(change.previous) !== position) return false;
+        const entry = toStreamEntry(change, body);
+        for (const follower of followers) {
+          const preparing = follower.prepare?.(entry);
+          if (preparing !== undefined) await preparing;
+        }
+        prepared.push(entry);
       }
-      for (const follower of this.#deps.followers) follower.apply(entry);
-      this.#position = entry.revision;
-      this.#newest = entry.revision;
+      for (const entry of prepared) {
+        for (const follower of followers) follower.apply(entry);
+        this.#position = entry.revision;
+        this.#newest = entry.revision;
+      }
     }
     return true;
   }

@@ -11,6 +11,8 @@ export interface StatedByClient {
   /** The person for whom it makes the change. */
   readonly onBehalfOf?: string;
   readonly reason?: string;
+  /** Here rather than beside `actor`, because processes of 1.0.0 pass on only this object whole. */
+  readonly changeSet?: string;
 }
 
 /**
@@ -237,10 +239,10 @@ export function countBytes({
   plan,
   org,
   actor,
-  statedByClient: { onBehalfOf = '', reason = '' } = {},
+  statedByClient: { onBehalfOf = '', reason = '', changeSet = '' } = {},
   body = '',
 }: Pick<StreamEntry, 'plan' | 'org' | 'actor' | 'statedByClient' | 'body'>): number {
-  const texts = [plan, org, actor, onBehalfOf, reason, body];
+  const texts = [plan, org, actor, onBehalfOf, reason, changeSet, body];
   return texts.reduce((bytes, text) => bytes + textBytes(text), overheadBytes);
 }
 

@@ -8,6 +8,8 @@
 -- The cost of a commit depends on the number of changed objects, not on the size of the plan.
 
 local restore_revision
+-- The phases of a commit, which a transaction runs for several plans.
+local phases
 
 do
   -- Age after which a commit forgets the removal of an object. The sweeper may do so earlier.
@@ -58,37 +60,33 @@ do
     return gone, added
   end
 
-  -- Returns how many of these objects are already leaving the plan.
-  local function count_leaving(key, objects)
+  -- Returns how many of these objects are leaving the plan since a revision above `after`.
+  local function count_leaving(key, objects, after)
     local count = 0
     for from = 1, #objects, 1000 do
       local scores = redis.call('ZMSCORE', key, unpack(objects, from, math.min(from + 999, #objects)))
       for _, score in ipairs(scores) do
-        if score then count = count + 1 end
+        if score and tonumber(score) > after then count = count + 1 end
       end
     end
     return count
   end
 
-  -- Forgets removals that are searchable, unless the plan is pending or failed: old ones, and as many others as are
-  -- `needed` to make room. Returns how many of `size` remain.
-  local function prune_leaving(plan, key, before, seed, now, size, needed)
-    if state_of(plan, seed, before.living and before.revision) ~= 'searchable' then return size end
-    local searchable = tonumber(before.searchable or '0')
-    local old = redis.call('ZCOUNT', key, '-inf', digits(math.min(searchable, now - KEEP_LEAVING_US)))
-    local removable = needed > 0 and redis.call('ZCOUNT', key, '-inf', digits(searchable)) or 0
-    local count = math.max(math.min(old, MAX_PRUNED), math.min(removable, needed))
-    if count > 0 then redis.call('ZREMRANGEBYRANK', key, 0, count - 1) end
-    return size - count
-  end
-
-  -- Returns whether the plan would stay within MAX_LEAVING, and the number of objects that are leaving it already. May
-  -- forget some of these.
-  local function may_leave(plan, key, before, gone, added, seed, now)
-    local size = redis.call('ZCARD', key)
-    if size > 0 then size = prune_leaving(plan, key, before, seed, now, size, size + #gone - MAX_LEAVING) end
-    if #gone == 0 or size + #gone <= MAX_LEAVING then return true, size end
-    return size + #gone - count_leaving(key, added) <= MAX_LEAVING, size
+  -- Returns whether the plan would stay within MAX_LEAVING. Notes in the change how many objects are `leaving` already,
+  -- and how many of them its write forgets (`pruned`): old removals, and as many others as are needed to make room. Only
+  -- searchable ones can be forgotten, and none while the plan is pending or failed.
+  local function may_leave(change, seed)
+    local before, key = change.before, leaving_key(change.plan)
+    local size, searchable, pruned = redis.call('ZCARD', key), 0, 0
+    local needed = size + #change.gone - MAX_LEAVING
+    if size > 0 and state_of(change.plan, seed, before.living and before.revision) == 'searchable' then
+      searchable = tonumber(before.searchable or '0')
+      local old = redis.call('ZCOUNT', key, '-inf', digits(math.min(searchable, change.now - KEEP_LEAVING_US)))
+      local removable = needed > 0 and redis.call('ZCOUNT', key, '-inf', digits(searchable)) or 0
+      pruned = math.max(math.min(old, MAX_PRUNED), math.min(removable, needed))
+    end
+    change.leaving, change.pruned = size, pruned
+    return #change.gone == 0 or needed <= pruned or needed <= pruned + count_leaving(key, change.added, searchable)
   end
 
   local function with_score(objects, revision)
@@ -134,23 +132,18 @@ do
   end
 
   -- Writes a change: {plan, body, org, objects (separated by newlines), count, actor, statedByClient?, trace, operation,
-  -- now (µs), waits?, above?, is_trimmed?}. `before` comes from read_plan, `state` from read_state, and must be saved
-  -- afterwards; `gone` and `added` are the objects that differ. Returns the new revision; nil, and writes nothing, if too
-  -- many objects would be leaving the plan. `is_trimmed`: the stream has had the change.
+  -- now (µs), waits?, above?, is_trimmed?, leaving?, pruned?}. `before` comes from read_plan, `state` from read_state, and
+  -- must be saved afterwards; `gone` and `added` are the objects that differ. Returns the new revision. `is_trimmed`: the
+  -- stream has had the change.
   local function write(change, before, state, gone, added)
     local plan, body, org, now, seed = change.plan, change.body, change.org, change.now, state.seed
     local key, leaving = plan_key(plan), leaving_key(plan)
-    local leaves = 0
-    if before.revision then
-      local allowed
-      allowed, leaves = may_leave(plan, leaving, before, gone, added, seed, now)
-      if not allowed then return nil end
-    end
     local last = state.number
     local revision = digits(number_after(last, change.above, now))
     state.number = revision
 
-    if leaves > 0 then in_chunks('ZREM', leaving, added) end
+    if (change.pruned or 0) > 0 then redis.call('ZREMRANGEBYRANK', leaving, 0, change.pruned - 1) end
+    if (change.leaving or 0) > 0 then in_chunks('ZREM', leaving, added) end
     in_chunks('ZADD', leaving, with_score(gone, revision))
     in_chunks('HDEL', OBJECTS, gone)
     reserve(gone, before.org, now)
@@ -246,21 +239,25 @@ do
     return false
   end
 
-  -- Writes the request, unless there is no room or an object is not available. `growth`: additional bytes of the body.
-  local function write_if_possible(request, body, org, before, growth)
-    local state = request.state
+  -- Returns the outcome if there is no room for `growth` more bytes of bodies, or for `created` more plans.
+  local function check_room(request, state, org, growth, created)
+    if request.maxPlans and created > 0 and redis.call('ZCARD', plans_of(org)) + created > request.maxPlans then
+      return { outcome = 'too-many-plans' }
+    end
     state.floor = state.floor or note_floor()
     -- Reject the write when the stream is full, because trimming unprocessed entries would lose acknowledged writes.
     if state.bytes - state.floor >= request.streamBytes then return { outcome = 'full', bound = 'stream' } end
     if request.tight and growth > 0 then return { outcome = 'full', bound = 'memory' } end
-    local gone, added = difference(before.objects, request.objects)
-    local clashes = find_clashes(request, added, request.plan)
+  end
+
+  -- Returns the outcome if an object is not available, or cannot leave. Notes in the request which are `gone` and `added`.
+  local function check_objects(request, state)
+    request.gone, request.added = difference(request.before.objects, request.objects)
+    local clashes = find_clashes(request, request.added, request.plan)
     if #clashes > 0 then return { outcome = 'object-owned', clashes = clashes } end
-    local revision = write({ plan = request.plan, body = body, org = org, objects = request.objects,
-      count = request.count, actor = request.actor, statedByClient = request.statedByClient, trace = request.trace,
-      operation = request.operation, waits = request.waits, now = request.now }, before, state, gone, added)
-    if not revision then return { outcome = 'full', bound = 'leaving' } end
-    return { outcome = 'committed', revision = revision }
+    if request.before.revision and not may_leave(request, state.seed) then
+      return { outcome = 'full', bound = 'leaving' }
+    end
   end
 
   -- Returns the outcome if a precondition fails. RFC 9110 §13.2.2: If-Match comes before If-None-Match.
@@ -275,14 +272,7 @@ do
     if not request.ifMatch and not request.upsert then return { outcome = 'precondition-required' } end
   end
 
-  local function create(request, body, before)
-    request.operation = 'create'
-    local answer = write_if_possible(request, body, request.org, before, #body)
-    answer.created = answer.outcome == 'committed' or nil
-    return answer
-  end
-
-  local function replace(request, body, before)
+  local function check_replacement(request, body, before)
     local refused = check_preconditions(request, before.revision)
     if refused then return refused end
     if request.base and request.base ~= before.revision then return { outcome = 'base-changed' } end
@@ -293,24 +283,23 @@ do
     local current = redis.call('HGET', plan_key(request.plan), 'body')
     if body == current then return { outcome = 'unchanged', revision = before.revision } end
     before.body = current
-    return write_if_possible(request, body, request.org, before, #body - #current)
+    request.growth = #body - #current
   end
 
-  local function delete(request, before)
-    local refused = check_preconditions(request, before.revision)
-    if refused then return refused end
-    return write_if_possible(request, '', before.org, before, 0)
-  end
-
-  local function decide(request, body)
-    local before = read_plan(request.plan)
+  -- Returns the outcome, unless the plan is to be written. Then the request has its final `operation` and `org`, and the
+  -- `growth` of its body.
+  local function check_plan(request)
+    local body, before = request.body, request.before
     local visible = before.living and visible_to(request.caller, before.org)
     -- RFC 9110 §13.1.2: `If-None-Match: *` is true if there is no plan. A replacement may then create it.
     local may_create = request.operation == 'replace' and (request.upsert or request.ifNoneMatch == '*')
 
     if request.operation == 'create' or (may_create and not visible and not request.ifMatch) then
       if not visible_to(request.caller, request.org) then return { outcome = 'foreign-org' } end
-      if not before.living then return create(request, body, before) end
+      if not before.living then
+        request.operation, request.growth = 'create', #body
+        return nil
+      end
       -- The same result as for any other objectId of another organisation.
       if not visible then
         local _, added = difference('', request.objects)
@@ -320,8 +309,20 @@ do
       return { outcome = 'unchanged', revision = before.revision }
     end
     if not visible then return { outcome = 'not-found' } end
-    if request.operation == 'delete' then return delete(request, before) end
-    return replace(request, body, before)
+    if request.operation ~= 'delete' then return check_replacement(request, body, before) end
+    request.org, request.growth = before.org, 0
+    return check_preconditions(request, before.revision)
+  end
+
+  -- Checks one write, and makes it if nothing speaks against that. Returns the outcome.
+  local function decide(request, state)
+    local before = read_plan(request.plan)
+    request.before = before
+    local ended = check_plan(request) or
+      check_room(request, state, request.org, request.growth, before.living and 0 or 1) or check_objects(request, state)
+    if ended then return ended end
+    local revision = write(request, before, state, request.gone, request.added)
+    return { outcome = 'committed', revision = revision, created = not before.living or nil }
   end
 
   local function idempotency_key(owner, key)
@@ -329,7 +330,7 @@ do
   end
 
   -- Returns the answer to the same request from the stored value of its idempotency key; nil if there is none. For
-  -- another request, a key that a create has used is rejected, and that of a change is ignored.
+  -- another request, a key that a create or a transaction has used is rejected, and that of a change is ignored.
   local function replay(stored, request)
     if not stored then return nil end
     local first = cjson.decode(stored)
@@ -339,7 +340,8 @@ do
       first.answer.replayed = true
       return cjson.encode(first.answer)
     end
-    return request.operation == 'create' and cjson.encode({ outcome = 'idempotency-key-reused' }) or nil
+    local is_reused = request.operation == 'create' or request.operation == 'transact'
+    return is_reused and cjson.encode({ outcome = 'idempotency-key-reused' }) or nil
   end
 
   -- Stores the result of a successful request for a day. It replaces that of another change with the same key.
@@ -358,18 +360,9 @@ do
     end
   end
 
-  -- - envelope: JSON of {id, deadlineMs, operation: create | replace | patch | check | delete, plan, org?, count,
-  --   ifMatch?, ifNoneMatch?, base?, idempotency?: {key, fingerprint, owner}, upsert?, actor, statedByClient?, trace,
-  --   waits, streamBytes, tight?, caller: {org?, all}}
-  -- - body: empty for a delete
-  -- - objects: all ids of the tree, separated by newlines
-  -- - now: the time, in microseconds
-  -- - state: from read_state
-  --
-  -- Returns JSON with an `outcome`.
-  local function commit_one(envelope, body, objects, now, state)
-    local request = cjson.decode(envelope)
-    request.objects, request.now, request.state = objects, now, state
+  -- Runs `run(request, state)`, unless the request has been answered before or is too late. Returns JSON with an `outcome`.
+  local function at_most_once(request, state, run)
+    local now = request.now
     local done_key, idempotency = ROOT .. 'commit:' .. request.id, request.idempotency
     local keys = { done_key }
     if idempotency then
@@ -386,7 +379,7 @@ do
     if earlier then return earlier end
     if now > request.deadlineMs * 1000 then return cjson.encode({ outcome = 'too-late' }) end
 
-    local decided = decide(request, body)
+    local decided = run(request, state)
     local answer = cjson.encode(decided)
     local has_committed = decided.outcome == 'committed'
     if has_committed then redis.call('SET', done_key, answer, 'EX', 60) end
@@ -397,13 +390,36 @@ do
     return answer
   end
 
+  -- - envelope: JSON of {id, deadlineMs, operation: create | replace | patch | check | delete, plan, org?, count,
+  --   ifMatch?, ifNoneMatch?, base?, idempotency?: {key, fingerprint, owner}, upsert?, actor, statedByClient?, trace,
+  --   waits, streamBytes, maxPlans?, tight?, caller: {org?, all}}
+  -- - body: empty for a delete
+  -- - objects: all ids of the tree, separated by newlines
+  -- - now: the time, in microseconds
+  -- - state: from read_state
+  --
+  -- Returns JSON with an `outcome`.
+  local function commit_one(envelope, body, objects, now, state)
+    local request = cjson.decode(envelope)
+    request.body, request.objects, request.now = body, objects, now
+    return at_most_once(request, state, decide)
+  end
+
+  local function describe_error(thrown)
+    return type(thrown) == 'table' and thrown.err or tostring(thrown)
+  end
+
+  phases = { at_most_once = at_most_once, read_state = read_state, read_plan = read_plan, visible_to = visible_to,
+    check_plan = check_plan, check_objects = check_objects, check_room = check_room, write = write,
+    save_state = save_state, describe_error = describe_error }
+
   -- ARGV: envelope, body and objects of each commit. Executes the commits one after the other, and returns a JSON list
   -- of their results. An unexpected error in one commit becomes its `error`, and does not affect the others.
   function api.commit(_, args)
     local answers, now, state = {}, now_us(), read_state()
     for i = 1, #args, 3 do
       local done, answer = pcall(commit_one, args[i], args[i + 1], args[i + 2], now, state)
-      if not done then answer = cjson.encode({ error = type(answer) == 'table' and answer.err or tostring(answer) }) end
+      if not done then answer = cjson.encode({ error = describe_error(answer) }) end
       answers[#answers + 1] = answer
     end
     save_state(state)

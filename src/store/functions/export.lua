@@ -1,4 +1,4 @@
--- Reads for an export, a page at a time.
+-- Reads for an export or a manifest, a page at a time.
 
 -- ARGV: org, all ('1' or empty), after, upTo (revisions), plans, bytes. Reads the next plans that the caller may see by
 -- revision, above `after` and up to `upTo`: at most `plans`, and at most `bytes` of bodies unless it is one plan.
@@ -15,4 +15,12 @@ function api.page(_, args)
     push(answer, digits(tonumber(found[i + 1])), redis.call('HGET', key, 'body'))
   end
   return answer
+end
+
+-- ARGV: org, all ('1' or empty), after (a revision), plans. Returns the head, then the id and the revision of the next
+-- plans that the caller may see.
+function api.manifest(_, args)
+  local plans = args[2] == '1' and PLANS or plans_of(args[1])
+  local found = redis.call('ZRANGEBYSCORE', plans, '(' .. args[3], '+inf', 'WITHSCORES', 'LIMIT', 0, args[4])
+  return { redis.call('HGET', STATE, 'head') or '0', found }
 end

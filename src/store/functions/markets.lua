@@ -3,38 +3,88 @@
 -- `markets`        hash: organization -> number of its last declaration
 -- `markets:<org>`  hash: <state>:<year>:<part> -> the part as JSON
 
+-- What a transaction needs to update declarations.
+local declarations = {}
+
 do
   local MAX_PARTS = 1000
   local MAX_BYTES = 64 * 1024 * 1024
+  -- The `maxItems` of `optionalPlans` in the contract.
+  local MAX_OPTIONAL = 5000
 
-  -- ARGV: org, '1' if memory is tight (or empty), then the field and JSON of each part; `[]` removes one. Returns the
-  -- number of the write; or, without writing, `limit` if the organization would exceed its limits, and `memory` if its
-  -- declarations would grow while memory is tight.
-  function api.declare_market(_, args)
-    local key = ROOT .. 'markets:' .. args[1]
-    local sizes, parts, bytes, before = {}, 0, 0, 0
+  local function markets_of(org)
+    return ROOT .. 'markets:' .. org
+  end
+
+  -- `parts` has the JSON of each field; `[]` removes one. Returns whether the organization would stay within its limits,
+  -- and whether its declarations would grow.
+  local function measure(org, parts)
+    local key = markets_of(org)
+    local sizes, count, bytes, before = {}, 0, 0, 0
     for _, field in ipairs(redis.call('HKEYS', key)) do sizes[field] = redis.call('HSTRLEN', key, field) end
     for _, size in pairs(sizes) do before = before + size end
-    for i = 3, #args, 2 do sizes[args[i]] = args[i + 1] ~= '[]' and #args[i + 1] or nil end
-    for _, size in pairs(sizes) do parts, bytes = parts + 1, bytes + size end
-    if parts > MAX_PARTS or bytes > MAX_BYTES then return 'limit' end
-    if args[2] == '1' and bytes > before then return 'memory' end
-    for i = 3, #args, 2 do
-      if sizes[args[i]] then redis.call('HSET', key, args[i], args[i + 1]) else redis.call('HDEL', key, args[i]) end
+    for field, json in pairs(parts) do sizes[field] = json ~= '[]' and #json or nil end
+    for _, size in pairs(sizes) do count, bytes = count + 1, bytes + size end
+    return count <= MAX_PARTS and bytes <= MAX_BYTES, bytes > before
+  end
+
+  function declarations.write(org, parts, number)
+    local key = markets_of(org)
+    for field, json in pairs(parts) do
+      if json ~= '[]' then redis.call('HSET', key, field, json) else redis.call('HDEL', key, field) end
     end
+    redis.call('HSET', ROOT .. 'markets', org, number)
+  end
+
+  -- Returns the stored list of optional plans, without these ids.
+  local function optional_without(org, field, ids)
+    local omitted, kept = {}, {}
+    for _, id in ipairs(ids) do omitted[id] = true end
+    for _, id in ipairs(cjson.decode(redis.call('HGET', markets_of(org), field) or '[]')) do
+      if not omitted[id] then kept[#kept + 1] = id end
+    end
+    return kept
+  end
+
+  -- Returns the parts that add ids to the lists in these fields; nil if they would exceed a limit. MAX_OPTIONAL holds for
+  -- these lists together, which bounds the work.
+  function declarations.with_optional(org, additions)
+    local parts, count = {}, 0
+    for field, ids in pairs(additions) do
+      local list = optional_without(org, field, ids)
+      push(list, unpack(ids))
+      count = count + #list
+      if count > MAX_OPTIONAL then return nil end
+      parts[field] = cjson.encode(list)
+    end
+    return (count == 0 or measure(org, parts)) and parts or nil
+  end
+
+  -- ARGV: org, '1' if memory is tight (or empty), the field of the market's optional plans, the ids that leave that list
+  -- as JSON, then the field and JSON of each part. Returns the number of the write; or, without writing, `limit` if the
+  -- organization would exceed its limits, and `memory` if its declarations would grow while memory is tight.
+  function api.declare_market(_, args)
+    local org, optional, parts = args[1], args[3], to_table({ unpack(args, 5) })
+    if not parts[optional] and args[4] ~= '[]' and redis.call('HEXISTS', markets_of(org), optional) == 1 then
+      local kept = optional_without(org, optional, cjson.decode(args[4]))
+      parts[optional] = #kept > 0 and cjson.encode(kept) or '[]'
+    end
+    local fits, grows = measure(org, parts)
+    if not fits then return 'limit' end
+    if args[2] == '1' and grows then return 'memory' end
     local number = digits(next_number())
-    redis.call('HSET', ROOT .. 'markets', args[1], number)
+    declarations.write(org, parts, number)
     return number
   end
 
   -- ARGV: org, and fields. Returns the JSON of each; nil for those that are not declared.
   function api.read_market(_, args)
-    return redis.call('HMGET', ROOT .. 'markets:' .. args[1], unpack(args, 2))
+    return redis.call('HMGET', markets_of(args[1]), unpack(args, 2))
   end
 
   -- ARGV: org, state, and the most years. Returns the JSON of the state's ZIP codes in the newest years, oldest first.
   function api.read_zip_codes(_, args)
-    local key, fields = ROOT .. 'markets:' .. args[1], {}
+    local key, fields = markets_of(args[1]), {}
     for _, field in ipairs(redis.call('HKEYS', key)) do
       if field:match('^(%u+):%d+:zipCodes$') == args[2] then fields[#fields + 1] = field end
     end

@@ -19,5 +19,6 @@ local function register(name, flags)
   end }
 end
 
--- The same function for deletions, which are allowed without memory.
+-- The same functions for deletions, which are allowed without memory.
 api.commit_freeing = api.commit
+api.transact_freeing = api.transact

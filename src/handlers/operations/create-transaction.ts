@@ -1,0 +1,107 @@
+import { groupBy } from '../../lib/group-by.ts';
+import { ownerOf } from '../../limits/shared-limit.ts';
+import { listNewlyOptional, type MarketMove } from '../../plan/rating/market-moves.ts';
+import { problem } from '../../routes/answer.ts';
+import type { Handlers, Requests } from '../../routes/generated/handlers.ts';
+import { readDeclaration } from '../../store/markets.ts';
+import { mayRead } from '../../store/reads.ts';
+import { type Accepted, type OptionalPlans, transact } from '../../store/transaction.ts';
+import type { Context } from '../context.ts';
+import { acquireSlot } from '../limits.ts';
+import { type Preferences, parsePreferences, waitUntilSearchable } from '../preferences.ts';
+import { scopeMissing } from '../problems.ts';
+import { type Preparation, prepareWrites } from '../transactions/prepare.ts';
+import { refuseAll, toRefusal } from '../transactions/refusals.ts';
+import { toIdempotency, toWrite } from '../writes.ts';
+
+type Request = Requests['createTransaction'];
+
+/** An undo is prepared again if its plan changes before the commit. */
+const maxAttempts = 5;
+
+/** `POST /v1/transactions` */
+export const createTransaction: Handlers<Context>['createTransaction'] = async (request, context) => {
+  const { body, headers, query, principal, signal } = request;
+  const { writes, updatesBenchmark = false } = body;
+  if (hasUndo(request) && !principal.scopes.has('plans:read')) return scopeMissing('undo');
+  const preferences = parsePreferences(headers.prefer);
+  const author = toWrite(context, request, preferences);
+  const { caller } = author;
+  const key = query.isDryRun ? undefined : headers['idempotency-key'];
+  const common = {
+    ...author,
+    statedByClient: { changeSet: crypto.randomUUID(), ...author.statedByClient },
+    // No other write has a scope of one value, so its keys never meet these.
+    idempotency:
+      key === undefined ? undefined : toIdempotency(key, principal, [caller.all], JSON.stringify(body)),
+  };
+  for (let attempt = 1; ; attempt++) {
+    using reservation = context.bodies.open(ownerOf(principal));
+    const preparation = {
+      context,
+      caller,
+      signal,
+      strict: preferences.strict,
+      updatesBenchmark,
+      reservation,
+    };
+    const { results, optionalPlans } = await prepare(preparation, request);
+    const possible = results.flatMap((result) => ('refused' in result ? [] : result));
+    // Ask Redis even if a write is refused: it knows the faults of the others, and whether this request has succeeded before.
+    const isDryRun = query.isDryRun || possible.length < writes.length;
+    const outcome = await transact(
+      context.store,
+      { ...common, writes: possible, optionalPlans, isDryRun },
+      context.commitDeadlineMs,
+    );
+    if (outcome.outcome === 'idempotency-key-reused') return problem('idempotency-key-reused');
+    if (outcome.outcome !== 'refused' && (outcome.replayed || possible.length === writes.length))
+      return await toAnswer(context, request, outcome, preferences);
+
+    const byRedis = outcome.outcome === 'refused' ? outcome.refusals : [];
+    if (attempt < maxAttempts && byRedis.some((each) => each.outcome === 'base-changed')) continue;
+    const refusals = results.map((result) => {
+      if ('refused' in result) return result;
+      const refusal = byRedis.find(({ plan }) => plan === result.plan);
+      return refusal && toRefusal(refusal, principal, result.document);
+    });
+    return refuseAll(writes, refusals);
+  }
+};
+
+const hasUndo = ({ body }: Request): boolean => body.writes.some(({ action }) => action === 'undo');
+
+/** A small request that reads stored plans can cause much work, so it counts as a search meanwhile. */
+async function prepare(preparation: Preparation, request: Request) {
+  const readsPlans = preparation.updatesBenchmark || hasUndo(request);
+  using _slot = readsPlans ? acquireSlot(preparation.context, 'searches', request) : undefined;
+  const { results, moves } = await prepareWrites(preparation, request.body.writes);
+  return { results, optionalPlans: await findOptionalPlans(preparation, moves) };
+}
+
+async function findOptionalPlans(
+  { context, caller }: Preparation,
+  moves: readonly MarketMove[],
+): Promise<OptionalPlans[]> {
+  const found: OptionalPlans[] = [];
+  for (const inMarket of groupBy(moves, ({ market }) => JSON.stringify(market)).values()) {
+    const market = inMarket[0]?.market;
+    if (market === undefined || !mayRead(caller, market.org)) continue;
+    const objectIds = listNewlyOptional(
+      await readDeclaration(context.store, market, ['benchmarkPlans']),
+      inMarket,
+    );
+    if (objectIds.length > 0) found.push({ market, objectIds });
+  }
+  return found;
+}
+
+async function toAnswer(context: Context, request: Request, accepted: Accepted, preferences: Preferences) {
+  const items = accepted.items.map(({ plan, outcome, revision }) => ({
+    objectId: plan,
+    outcome,
+    revision: Number(revision),
+  }));
+  const headers = await waitUntilSearchable(context, request, { ...accepted, preferences });
+  return { status: 200, headers, body: { changeSet: accepted.changeSet, items } } as const;
+}

@@ -1,0 +1,39 @@
+import type { components } from '../routes/generated/types.ts';
+import type { StatedByClient } from '../store/feed/stream.ts';
+
+type RevisionSummary = components['schemas']['RevisionSummary'];
+
+/** Returns the summary of a stored revision; `at` in milliseconds. */
+export function toSummary(
+  stored: {
+    readonly revision: number;
+    readonly operation: string;
+    readonly at: number;
+    readonly actor: string;
+    readonly statedByClient?: StatedByClient | undefined;
+    readonly org: string;
+  },
+  hasChangeSets = false,
+): RevisionSummary {
+  const { revision, operation, at, actor, org } = stored;
+  const statedByClient = showStated(stored.statedByClient, hasChangeSets);
+  return {
+    revision,
+    // The commit function stores only this and the operations of the contract.
+    operation: operation === 'touch' ? 'repair' : (operation as RevisionSummary['operation']),
+    at: new Date(at).toISOString(),
+    actor,
+    ...(statedByClient && { statedByClient }),
+    _org: org,
+  };
+}
+
+/** The change set is sent only on request: clients generated for Java from an earlier contract reject unknown properties. */
+export function showStated(
+  stated: StatedByClient | undefined,
+  hasChangeSets: boolean,
+): StatedByClient | undefined {
+  if (hasChangeSets || stated?.changeSet === undefined) return stated;
+  const { changeSet: _, ...known } = stated;
+  return Object.keys(known).length > 0 ? known : undefined;
+}

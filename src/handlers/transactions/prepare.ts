@@ -1,0 +1,139 @@
+/** Turns the writes of a request into those that Redis checks and commits. */
+import type { HistoryScope } from '../../es/history-index.ts';
+import { nextTurn } from '../../lib/in-turns.ts';
+import type { Reservation } from '../../limits/shared-limit.ts';
+import { listMarketMoves, type MarketMove } from '../../plan/rating/market-moves.ts';
+import type { Caller } from '../../store/commit.ts';
+import { readHead } from '../../store/feed/exports.ts';
+import { readPlan } from '../../store/reads.ts';
+import type { StoredPlan } from '../../store/stored-plan.ts';
+import { type TransactionWrite, transactionLimits, transactionTooLarge } from '../../store/transaction.ts';
+import { holdPlans } from '../change-plan.ts';
+import type { Context } from '../context.ts';
+import { isLongerThan, toDocument } from '../plan-document.ts';
+import { bodyTooLarge, invalidTree } from '../problems.ts';
+import { checkReservedIds } from '../reserved-ids.ts';
+import { findEarlierIn, findRevision, openHistory } from '../revisions.ts';
+import { conflict, noSuchRevision, reverse } from '../undo.ts';
+import { invalid, type Refusal, type RequestedWrite } from './refusals.ts';
+
+export interface Preparation {
+  readonly context: Context;
+  readonly caller: Caller;
+  readonly signal: AbortSignal;
+  readonly strict: boolean;
+  readonly updatesBenchmark: boolean;
+  /** Holds the prepared plans. */
+  readonly reservation: Reservation;
+}
+
+export interface Prepared {
+  /** For each requested write. */
+  readonly results: readonly (TransactionWrite | Refusal)[];
+  /** Empty without `updatesBenchmark`. */
+  readonly moves: readonly MarketMove[];
+}
+
+/** Takes one write at a time, and stops as soon as the transaction is too large. Throws `Failure`. */
+export async function prepareWrites(
+  preparation: Preparation,
+  writes: readonly RequestedWrite[],
+): Promise<Prepared> {
+  const { context, caller, signal, updatesBenchmark, reservation } = preparation;
+  const results: (TransactionWrite | Refusal)[] = [];
+  const moves: MarketMove[] = [];
+  const users = new Map<string, number>();
+  let history: HistoryScope | undefined;
+  let bytes = 0;
+  for (const [index, write] of writes.entries()) {
+    await nextTurn(signal);
+    const { action, objectId } = write;
+    const present =
+      action === 'undo' || updatesBenchmark ? await readPlan(context.store, caller, objectId) : undefined;
+    let result: TransactionWrite | Refusal;
+    if (action === 'put') result = await preparePut(preparation, write);
+    else if (write.plan !== undefined) result = invalid('plan', 'Only a `put` can have a plan.');
+    else if (action === 'delete')
+      result = { operation: 'delete', plan: objectId, ifMatch: [`${write.revision}`] };
+    else {
+      history ??= await openUndoneHistory(preparation, writes);
+      result = await prepareUndo(preparation, history, write, present);
+    }
+    const document = 'refused' in result ? undefined : result.document;
+    const repeated = claimIds(users, document?.objects ?? [objectId], index);
+    results.push(repeated ?? result);
+
+    bytes += Math.max(document?.body.length ?? 0, present?.body.length ?? 0);
+    if (index > 0 && (bytes > transactionLimits.bytes || users.size > transactionLimits.objects))
+      throw transactionTooLarge();
+    holdPlans(reservation, document?.body.length ?? 0);
+    if (updatesBenchmark && !('refused' in result) && result.operation !== 'check') {
+      const after = write.plan ?? (document && JSON.parse(document.body));
+      moves.push(...listMarketMoves(objectId, present && JSON.parse(present.body), after));
+    }
+  }
+  return { results, moves };
+}
+
+/** Redis compares each plan only with the stored ones, so it would miss an ID that two writes add. */
+function claimIds(users: Map<string, number>, ids: readonly string[], index: number): Refusal | undefined {
+  const id = ids.find((each) => users.has(each));
+  if (id !== undefined)
+    return invalid(
+      'objectId',
+      `The objectId ${id} is also in /writes/${users.get(id)}. Each can appear only once.`,
+    );
+  for (const each of ids) users.set(each, index);
+  return undefined;
+}
+
+async function preparePut(
+  { context, caller, strict }: Preparation,
+  { objectId, revision, plan }: RequestedWrite,
+): Promise<TransactionWrite | Refusal> {
+  if (plan === undefined) return invalid('plan', 'A `put` needs a plan.');
+  if (plan.objectId !== objectId)
+    return invalid('objectId', 'The write and its plan must have the same objectId.');
+  const { faults, ...document } = toDocument(plan, strict);
+  if (faults.length > 0) return { refused: invalidTree(faults) };
+  if (isLongerThan(context.bodyBytes, document.body))
+    return { refused: bodyTooLarge(context.bodyBytes), at: 'plan' };
+  const reserved = await checkReservedIds(context.store, caller, objectId, document);
+  if (reserved !== undefined) return { refused: reserved };
+  if (revision === 0) return { operation: 'create', plan: objectId, document };
+  return { operation: 'replace', plan: objectId, document, ifMatch: [`${revision}`] };
+}
+
+/** Waits once for everything before the newest revision to undo. A client may name one that does not exist yet. */
+async function openUndoneHistory(
+  { context, caller, signal }: Preparation,
+  writes: readonly RequestedWrite[],
+) {
+  const newest = Math.max(...writes.map(({ action, revision }) => (action === 'undo' ? revision - 1 : 0)), 0);
+  return openHistory(context, caller, `${Math.min(newest, Number(await readHead(context.store)))}`, signal);
+}
+
+async function prepareUndo(
+  { context, caller, signal, strict }: Preparation,
+  history: HistoryScope,
+  { objectId: plan, revision }: RequestedWrite,
+  present: StoredPlan | undefined,
+): Promise<TransactionWrite | Refusal> {
+  const undone = await findRevision(context, caller, plan, revision);
+  if (undone === undefined) return { refused: noSuchRevision() };
+  const base = present?.revision ?? '0';
+  const isCreation = undone.operation === 'create';
+  const earlier = isCreation
+    ? undefined
+    : await findEarlierIn(context, history, plan, { before: revision }, signal);
+  const before = (await findRevision(context, caller, plan, earlier))?.body;
+  const isUndone = present === undefined ? isCreation : present.body === before;
+  if (isUndone) return { operation: 'check', plan, base };
+  if (isCreation) {
+    if (present?.body === undone.body) return { operation: 'delete', plan, base, ifMatch: '*' };
+    return conflict('The plan has been edited since it was created. Undo those edits first, or delete it.');
+  }
+  const document = reverse(undone, before, present, { maxBytes: context.bodyBytes, strict });
+  if ('refused' in document) return document;
+  return { operation: present === undefined ? 'create' : 'patch', plan, base, document, ifMatch: '*' };
+}

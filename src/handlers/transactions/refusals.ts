@@ -1,0 +1,102 @@
+/** Turns the problems of single writes into the one answer to their transaction. */
+import type { Principal } from '../../auth/principal.ts';
+import { type NoHeaders, type ProblemAnswer, problem } from '../../routes/answer.ts';
+import type { components } from '../../routes/generated/types.ts';
+import type { Document } from '../../store/commit.ts';
+import { storeFull } from '../../store/commit-attempts.ts';
+import type { WriteRefusal } from '../../store/transaction.ts';
+import { tooContended } from '../change-plan.ts';
+import { foreignOrg, invalidTree, notFound, objectOwned, orgChanged } from '../problems.ts';
+
+export type RequestedWrite = components['schemas']['TransactionWrite'];
+type Fault = components['schemas']['Fault'];
+
+type Code =
+  | 'already-exists'
+  | 'body-too-large'
+  | 'foreign-org'
+  | 'invalid-body'
+  | 'invalid-result'
+  | 'not-found'
+  | 'object-owned'
+  | 'precondition-failed'
+  | 'undo-conflict';
+
+export interface Refusal {
+  /** The problem that the write would get alone. Its `errors` point into the plan. */
+  readonly refused: ProblemAnswer<Code, NoHeaders>;
+  /** The property of the write that is at fault, if there are no `errors`. By default, its `revision`. */
+  readonly at?: 'objectId' | 'revision' | 'plan' | 'plan/_org';
+}
+
+export const invalid = (at: NonNullable<Refusal['at']>, detail: string): Refusal => ({
+  refused: problem('invalid-body', { detail }),
+  at,
+});
+
+/** Throws `Failure('unavailable')` for a refusal that a later attempt may not get. */
+export function toRefusal(
+  refusal: WriteRefusal,
+  principal: Principal,
+  document: Document | undefined,
+): Refusal {
+  switch (refusal.outcome) {
+    case 'full':
+      throw storeFull(refusal);
+    case 'base-changed':
+      throw tooContended();
+    case 'not-found':
+      return { refused: notFound(), at: 'objectId' };
+    case 'already-exists':
+      return {
+        refused: problem('already-exists', {
+          detail: 'The plan already exists. To replace it, send its revision.',
+        }),
+      };
+    case 'precondition-failed': {
+      const detail = `The plan has changed, and is now at revision ${refusal.revision}. Read it again.`;
+      return { refused: problem('precondition-failed', { detail }) };
+    }
+    case 'object-owned':
+      return { refused: objectOwned(refusal.clashes, document?.body ?? '') };
+    case 'foreign-org':
+      return { refused: foreignOrg(principal, document?.org ?? ''), at: 'plan/_org' };
+    case 'org-changed':
+      return { refused: invalidTree([orgChanged]) };
+    case 'other-org':
+      return invalid('objectId', 'All plans of a transaction must belong to one organization.');
+  }
+}
+
+/** So that each of 50 writes has its share of the 1,000 errors that an answer lists. */
+const maxFaultsPerWrite = 20;
+
+/**
+ * Returns the first problem with the faults of all.
+ *
+ * @param refusals for each write
+ */
+export function refuseAll(writes: readonly RequestedWrite[], refusals: readonly (Refusal | undefined)[]) {
+  const first = refusals.findIndex((refusal) => refusal !== undefined);
+  const answer = refusals[first]?.refused;
+  if (answer === undefined) throw new Error('a transaction was refused without a reason');
+  const errors = refusals.flatMap((refusal, index) =>
+    refusal === undefined ? [] : locate(`/writes/${index}`, writes[index]?.action === 'put', refusal),
+  );
+  const detail = `Nothing was written, because of ${writes[first]?.objectId}. ${answer.body.detail}`;
+  // The compiler does not see that the body still belongs to its status.
+  return { ...answer, body: { ...answer.body, detail, errors } } as typeof answer;
+}
+
+/** @param hasPlan whether the request has the plan that the faults point into */
+function locate(write: string, hasPlan: boolean, { refused, at = 'revision' }: Refusal): Fault[] {
+  const { errors = [], detail = '' } = refused.body;
+  if (errors.length === 0) return [{ pointer: `${write}/${at}`, detail }];
+  return errors
+    .slice(0, maxFaultsPerWrite)
+    .map((fault) =>
+      hasPlan
+        ? { ...fault, pointer: `${write}/plan${fault.pointer}` }
+        : { ...fault, pointer: `${write}/revision`, detail: `${fault.pointer} ${fault.detail}` },
+    );
+}

@@ -1,0 +1,21 @@
+import { inGroups } from '../../lib/groups.ts';
+import type { Caller } from '../commit.ts';
+import type { Store } from '../connection.ts';
+import { mapRedisErrors } from '../errors.ts';
+import { call } from '../library.ts';
+import { toCallerArgs } from '../reads.ts';
+
+/**
+ * Reads the next plans that the caller may see, by revision, and the head of the stream at that moment. Throws
+ * `Failure('unavailable')`.
+ */
+export async function readRevisionsAfter(store: Store, caller: Caller, after: string, limit: number) {
+  const answer = await mapRedisErrors(call(store, 'manifest', ...toCallerArgs(caller), after, limit));
+  // The function returns the head, and IDs and revisions in turn.
+  const [head, found] = answer as [string, string[]];
+  const plans = inGroups(found, 2).map(([objectId = '', revision]) => ({
+    objectId,
+    revision: Number(revision),
+  }));
+  return { head, plans };
+}

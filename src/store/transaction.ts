@@ -1,0 +1,150 @@
+import { Failure } from '../lib/failure.ts';
+import { recordSpans } from '../tracing/trace.ts';
+import type { Clash, Document, Write } from './commit.ts';
+import { type Full, sendUntilAnswered } from './commit-attempts.ts';
+import type { Store } from './connection.ts';
+import type { StatedByClient } from './feed/stream.ts';
+import { type MarketName, toField } from './markets.ts';
+
+/** For the plans of a transaction together, each with its larger version. They bound how long it blocks Redis. */
+export const transactionLimits = { bytes: 2_097_152, objects: 4_000 } as const;
+
+export interface TransactionWrite {
+  /** `check` writes nothing, and only requires its `base`. */
+  readonly operation: 'create' | 'replace' | 'patch' | 'delete' | 'check';
+  readonly plan: string;
+  /** Absent for `delete` and `check`. */
+  readonly document?: Document;
+  readonly ifMatch?: readonly string[] | '*';
+  /** The revision that the write was derived from; `0` if there was no plan. */
+  readonly base?: string;
+}
+
+/** Plans to add to a market's `optionalPlans`. */
+export interface OptionalPlans {
+  readonly market: MarketName;
+  readonly objectIds: readonly string[];
+}
+
+export interface TransactionRequest extends Omit<Write, 'plan'> {
+  readonly statedByClient: StatedByClient & { readonly changeSet: string };
+  /** No objectId may occur in two of them. */
+  readonly writes: readonly TransactionWrite[];
+  readonly optionalPlans: readonly OptionalPlans[];
+  readonly isDryRun: boolean;
+}
+
+/** Why one write cannot be made. */
+export type WriteRefusal = { readonly plan: string } & (
+  | Full
+  | { readonly outcome: 'object-owned'; readonly clashes: readonly Clash[] }
+  | { readonly outcome: 'precondition-failed'; readonly revision: string }
+  | {
+      readonly outcome:
+        | 'already-exists'
+        | 'base-changed'
+        | 'foreign-org'
+        | 'not-found'
+        | 'org-changed'
+        | 'other-org';
+    }
+);
+
+export interface Accepted {
+  /** Only `committed` has changed anything. `checked` is for a dry run. */
+  readonly outcome: 'committed' | 'unchanged' | 'checked';
+  /** The newest of the items. */
+  readonly revision: string;
+  readonly changeSet: string;
+  readonly items: readonly {
+    readonly plan: string;
+    readonly outcome: 'created' | 'replaced' | 'deleted' | 'unchanged';
+    readonly revision: string;
+  }[];
+  readonly replayed?: boolean;
+}
+
+export type TransactionOutcome =
+  | Accepted
+  | { readonly outcome: 'refused'; readonly refusals: readonly WriteRefusal[] }
+  | { readonly outcome: 'idempotency-key-reused' };
+
+type Answer =
+  | TransactionOutcome
+  | { readonly outcome: 'too-large' }
+  | { readonly outcome: 'declarations-full' }
+  | { readonly outcome: 'interrupted'; readonly reason: string };
+
+/** Commits all writes or none. Behaves and throws like `commit`, and throws `Failure('body-too-large')` at a limit. */
+export async function transact(
+  store: Store,
+  request: TransactionRequest,
+  deadlineMs: number,
+): Promise<TransactionOutcome> {
+  const startedMs = performance.now();
+  let outcome = 'failed';
+  try {
+    const answer = await attempt(store, request, deadlineMs);
+    ({ outcome } = answer);
+    return answer;
+  } finally {
+    store.meter?.recordCommit(outcome, (performance.now() - startedMs) / 1_000);
+    recordSpans('commit', [request], startedMs);
+  }
+}
+
+async function attempt(
+  store: Store,
+  request: TransactionRequest,
+  deadlineMs: number,
+): Promise<TransactionOutcome> {
+  const { writes, optionalPlans, isDryRun, caller } = request;
+  const envelope = {
+    ...request,
+    limits: transactionLimits,
+    writes: writes.map(({ document, ...write }) => ({
+      ...write,
+      org: document?.org,
+      count: document?.objects.length ?? 0,
+    })),
+    optionalPlans: Object.fromEntries(
+      optionalPlans.map(({ market, objectIds }) => [toField(market, 'optionalPlans'), objectIds]),
+    ),
+  };
+  const texts = writes.flatMap(({ document }) => [document?.body ?? '', document?.objects.join('\n') ?? '']);
+  const turn = { frees: writes.every(({ document }) => document === undefined), org: caller.org ?? '' };
+  const clears = store.cache?.clears ?? 0;
+  const answer = await sendUntilAnswered<Answer>(store, {
+    endsMs: Date.now() + deadlineMs,
+    advice: isDryRun ? undefined : 'Send the same request again; it will not be applied twice.',
+    send: (terms) =>
+      store.commits.sendTransaction([JSON.stringify({ ...envelope, ...terms }), ...texts], turn),
+  });
+  switch (answer.outcome) {
+    case 'too-large':
+      throw transactionTooLarge();
+    case 'declarations-full':
+      throw new Failure(
+        'body-too-large',
+        "The markets would have more than 5,000 optionalPlans, or exceed the organization's limits for declarations. Declare their benchmarkPlans again, with empty optionalPlans.",
+      );
+    case 'interrupted':
+      store.logger.error({ reason: answer.reason }, 'transaction interrupted');
+      throw new Failure(
+        'outcome-unknown',
+        'The store failed while it was writing. Read the plans before you retry.',
+      );
+    case 'committed':
+      for (const { plan, outcome, revision } of answer.items)
+        if (outcome !== 'unchanged') store.cache?.committed(clears, plan, Number(revision));
+  }
+  return answer;
+}
+
+export function transactionTooLarge(): Failure {
+  const { bytes, objects } = transactionLimits;
+  return new Failure(
+    'body-too-large',
+    `The plans of a transaction can have ${bytes} bytes and ${objects} objects in all, counting the larger version of each. Nothing was written. Send several transactions with the same Change-Set.`,
+  );
+}

@@ -1,0 +1,102 @@
+import { afterEach, expect, test } from 'bun:test';
+import { readDeclaration, writeDeclaration } from '../../src/store/markets.ts';
+import { transactionLimits } from '../../src/store/transaction.ts';
+import { readStream } from '../support/store.ts';
+import { callerOf, startStore } from './own-store.ts';
+
+const { store, transact, create, replace, markPlans } = await startStore();
+const { streamBytes } = store;
+afterEach(() => Object.assign(store, { streamBytes, maxPlans: undefined }));
+
+const deletion = { operation: 'delete' };
+const ids = (prefix, count) => Array.from({ length: count }, (_, at) => `${prefix}${at}`);
+const codeOf = (sending) =>
+  sending.then(
+    ({ outcome }) => outcome,
+    ({ code }) => code,
+  );
+
+test.each([
+  ['bytes', () => ({ body: 'x'.repeat(transactionLimits.bytes / 2 + 1) })],
+  ['objects', (plan) => ({ objects: ids(plan, transactionLimits.objects / 2 + 1) })],
+])("the %s of stored plans count toward the limit, but not another organization's", async (_, toLarge) => {
+  for (const plan of ['a', 'b']) await create(plan, toLarge(plan));
+  const writes = [
+    ['a', deletion],
+    ['b', deletion],
+  ];
+  expect(await codeOf(transact(writes))).toBe('body-too-large');
+  expect(await codeOf(transact(writes, { caller: callerOf('other') }))).toBe('refused');
+  expect(await readStream(store)).toHaveLength(2);
+});
+
+test('a write that was derived from an earlier revision stops the others', async () => {
+  const base = await create('a');
+  await replace('a', { body: '[]' });
+  expect((await transact([['b'], ['a', { ...deletion, base }]])).refusals).toEqual([
+    { plan: 'a', outcome: 'base-changed' },
+  ]);
+  expect(await readStream(store)).toHaveLength(2);
+});
+
+test('a stream that fills up takes a whole transaction, and none of the next', async () => {
+  store.streamBytes = 1;
+  expect(await codeOf(transact([['a'], ['b']]))).toBe('committed');
+  expect(await codeOf(transact([['c'], ['d']]))).toBe('unavailable');
+  expect(await readStream(store)).toHaveLength(2);
+});
+
+test('a plan with too many leaving objects stops the others, and a dry run forgets none', async () => {
+  for (let round = 0; round <= 10; round++)
+    await replace('a', { body: `${round}`, objects: ids(`${round}-`, 1_000) });
+  const writes = [['b'], ['a', deletion]];
+  expect((await transact(writes)).refusals).toMatchObject([{ plan: 'a', bound: 'leaving' }]);
+  await markPlans('a');
+  expect(await codeOf(transact(writes, { isDryRun: true }))).toBe('checked');
+  expect(await store.redis.zcard(store.names.key('leaving:a'))).toBe(10_000);
+  expect(await codeOf(transact(writes))).toBe('committed');
+});
+
+test('a Redis without free memory takes only transactions of deletions', async () => {
+  await transact([['a'], ['b']]);
+  await store.redis.config('SET', 'maxmemory', '1');
+  const mixed = await codeOf(transact([['a', deletion], ['c']]));
+  const freeing = await codeOf(
+    transact([
+      ['a', deletion],
+      ['b', deletion],
+    ]),
+  );
+  await store.redis.config('SET', 'maxmemory', '0');
+  store.memoryMeasuredMs = Number.NEGATIVE_INFINITY;
+  expect([mixed, freeing]).toEqual(['unavailable', 'committed']);
+});
+
+test("the cap counts an organization's net new plans", async () => {
+  store.maxPlans = 2;
+  await create('a');
+  expect(await codeOf(transact([['b'], ['c']]))).toBe('too-many-plans');
+  expect(await codeOf(transact([['b'], ['c'], ['a', deletion]]))).toBe('committed');
+  expect(await codeOf(create('d'))).toBe('too-many-plans');
+  await replace('b', { body: '[]' });
+  await create('d', { org: 'other' });
+});
+
+test('optional plans are added once, and a full list stops the writes', async () => {
+  const market = { org: 'o', state: 'TX', planYear: 2027 };
+  const adding = (plan, ...objectIds) => transact([[plan]], { optionalPlans: [{ market, objectIds }] });
+  await Promise.all([adding('a', 'a/é'), adding('b', 'b', 'a/é')]);
+  expect((await readDeclaration(store, market)).optionalPlans.toSorted()).toEqual(['a/é', 'b']);
+  await writeDeclaration(store, market, { optionalPlans: ids('p', 5_000) });
+  expect(await codeOf(adding('c', 'c'))).toBe('body-too-large');
+  expect(await readStream(store)).toHaveLength(2);
+});
+
+test('an error in the middle of writing is an unknown outcome, and leaves the stream without a gap', async () => {
+  await create('a');
+  await store.redis.set(store.names.key('leaving'), 'of the wrong type');
+  expect(await codeOf(transact([['b'], ['a', deletion]]))).toBe('outcome-unknown');
+  await create('c');
+  const [, second, third] = await readStream(store);
+  expect([second.plan, third.previous]).toEqual(['b', second.revision]);
+});
