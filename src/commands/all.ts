@@ -6,6 +6,7 @@ export const maintenanceCommands: Commands = {
   backup: async () => (await import('./backup.ts')).backup,
   restore: async () => (await import('./backup.ts')).restore,
   recover: async () => (await import('./recover.ts')).recover,
+  erase: async () => (await import('./erase.ts')).erase,
   'dead-letters': async () => (await import('./dead-letters.ts')).deadLetters,
   doctor: async () => (await import('./doctor.ts')).doctor,
   rebuild: async () => (await import('./rebuild.ts')).rebuild,

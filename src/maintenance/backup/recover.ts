@@ -57,7 +57,7 @@ export async function* findLost(engines: Engines, signal: AbortSignal): AsyncGen
 }
 
 /** Waits until the history has everything, or a plan whose deletion it lacks would seem to be lost. */
-async function untilComplete(store: Store, signal: AbortSignal): Promise<void> {
+export async function untilComplete(store: Store, signal: AbortSignal): Promise<void> {
   const head = await readHead(store);
   const endsMs = performance.now() + waitMs;
   for (;;) {

@@ -1,0 +1,58 @@
+/**
+ * Erases revisions from the history.
+ *
+ * It never touches the stream, and so leaves the revisions that are still there: a replay would bring them back. A plan's
+ * deletion goes after its earlier revisions, or `recover` would take it for a lost plan. So it is safe to interrupt.
+ */
+import type { Engines } from '../engines.ts';
+import { type Candidate, deleteRevisions, readCandidates } from '../es/history-erasure.ts';
+import { refreshHistory } from '../es/history-index.ts';
+import { readBirth } from '../store/identity.ts';
+import { readManyIndexing } from '../store/reads.ts';
+import { readFirstChanges } from './backup/backup.ts';
+import { untilComplete } from './backup/recover.ts';
+
+/** A revision must match all that are given. */
+export interface Selection {
+  readonly plan: string | undefined;
+  readonly org: string | undefined;
+  /** For retention: only what no read of this time or later needs. In milliseconds since 1970. */
+  readonly cutoffMs: number | undefined;
+}
+
+/** `needed`: a plan's current revision, or its state at the cutoff. `recent`: still in the stream. */
+type Fate = 'erased' | 'needed' | 'recent';
+
+/** Returns the number of selected revisions by their fate. Throws `Failure`. */
+export async function eraseHistory(
+  { store, search }: Engines,
+  { plan, org, cutoffMs }: Selection,
+  { isPreview, signal }: { readonly isPreview: boolean; readonly signal: AbortSignal },
+): Promise<Record<Fate, number>> {
+  await untilComplete(store, signal);
+  // The history can also have revisions from before a loss of Redis, which the stream has never had.
+  const trimmed = Math.max((await readFirstChanges(store)).position, Number(await readBirth(store)) - 1);
+  const filter = { plans: plan === undefined ? undefined : [plan], org, from: '0', atMs: cutoffMs };
+  const counts = { erased: 0, needed: 0, recent: 0 };
+  for await (const page of readCandidates(search, filter, signal)) {
+    const stored = await readManyIndexing(store, [...new Set(page.map((each) => each.plan))]);
+    const toFate = (each: Candidate): Fate => {
+      const isNeeded =
+        stored.get(each.plan)?.committed === each.revision || (cutoffMs !== undefined && each.isLast);
+      if (isNeeded && !isDeletion(each)) return 'needed';
+      return each.revision > trimmed ? 'recent' : 'erased';
+    };
+    for (const each of page) counts[toFate(each)] += 1;
+    if (isPreview) continue;
+    const erased = page.filter((each) => toFate(each) === 'erased');
+    await deleteRevisions(
+      search,
+      erased.filter((each) => !isDeletion(each)),
+    );
+    await deleteRevisions(search, erased.filter(isDeletion));
+  }
+  await refreshHistory(search);
+  return counts;
+}
+
+const isDeletion = ({ operation }: Candidate): boolean => operation === 'delete';
