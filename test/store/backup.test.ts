@@ -251,3 +251,8 @@ test('a backup never ends within a transaction', async () => {
   expect(records.length).toBeGreaterThan(7);
   expect(records.length % 7).toBe(0);
 });
+
+test('a backup fails if Redis loses its data meanwhile', async () => {
+  await create('a');
+  await expect(read(() => store.redis.flushall())).rejects.toThrow('Redis lost changes');
+});

@@ -157,7 +157,9 @@ export async function* readStore(store: Store, first: First): AsyncGenerator<rea
   };
   // A page can end within a transaction, but the head never is.
   const readAll = async function* () {
-    for (const head = Number(await readHead(store)); reached < head; ) yield await readNext(head);
+    const head = Number(await readHead(store));
+    if (head < reached) throw new BackupError('Redis lost changes during the backup. Try again.');
+    while (reached < head) yield await readNext(head);
   };
   yield* readAll();
   for (let after = '0'; ; ) {
