@@ -9,10 +9,12 @@ import { finderBench } from './finder.ts';
 import { publishBench } from './publish.ts';
 import { quotesBench } from './quotes.ts';
 import { stallsBench } from './stalls.ts';
+import { writesBench } from './writes.ts';
 
 /** All benchmarks, in the order in which they run. */
 export const benches: readonly (Bench | LoneBench)[] = [
   cachedBench,
+  writesBench,
   dayBench,
   quotesBench,
   finderBench,
