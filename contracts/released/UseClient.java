@@ -106,6 +106,12 @@ class UseClient {
 
     Plan undone = plans.undoRevision(id, revision).ifMatch(header(patched, "etag")).execute();
     check(undone.getPlanName().equals("Replaced"), undone);
+    var write = new TransactionWrite().action(TransactionWrite.ActionEnum.PUT).objectId(id).plan(patched.getData());
+    write.setRevision(plans.getIndexing(id).execute().getCommitted());
+    String changeSet = plans.createTransaction(new Transaction().writes(List.of(write))).execute().getChangeSet();
+    check(plans.listAllRevisions().changeSet(changeSet).execute().getItems().size() == 1, "listAllRevisions");
+    check(!plans.listChangeSets().execute().getItems().isEmpty(), "listChangeSets");
+    check(!new FeedApi(client).getManifest().execute().getItems().isEmpty(), "getManifest");
     plans.deletePlan("*", id).execute();
     refused(404, () -> plans.getPlan(id).execute());
     System.out.println("every operation works");

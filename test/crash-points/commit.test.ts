@@ -1,6 +1,7 @@
 import { expect, test } from 'bun:test';
+import { Bank, bankOrg } from '../../workshop/chaos/bank.ts';
 import { newPlan, startPlanbase, waitMs } from '../support/own-planbase.ts';
-import { call, until } from '../support/planbase.ts';
+import { call, token, until } from '../support/planbase.ts';
 import { isStopped } from '../support/role.ts';
 
 const planbase = await startPlanbase();
@@ -19,4 +20,28 @@ test('an API process that was frozen does not commit after the deadline', async 
   victim.signal('SIGCONT');
   expect((await sent).status).toBe(503);
   expect((await call('GET', `/v1/plans/${plan.objectId}`, { base })).status).toBe(404);
+});
+
+test('the total of the bank test survives API processes that die or freeze around their transactions', async () => {
+  const api = { url: base, token: await token({ org: bankOrg }) };
+  const bank = new Bank({ listApis: () => [api], store: planbase.redis.store, backupEveryMs: 50, seed: 1 });
+  const stop = new AbortController();
+  const running = bank.run(stop.signal);
+  const untilMoved = (from = bank.counts.moves) =>
+    until('amounts move', waitMs, async () => bank.counts.moves > from + 5);
+  await untilMoved();
+  for (const fault of ['kill before', 'kill after', 'freeze before', 'freeze after']) {
+    const victim = await planbase.start('api', { FAILPOINT: `${fault} commit` });
+    api.url = victim.url;
+    if (fault.startsWith('kill')) await victim.exited;
+    else await until('the process is frozen', waitMs, async () => isStopped(victim.pid));
+    api.url = base;
+    await untilMoved();
+    victim.signal('SIGCONT');
+    await victim.stop();
+  }
+  stop.abort();
+  await running;
+  expect(await bank.audit()).toEqual([]);
+  await planbase.expectConsistent();
 });

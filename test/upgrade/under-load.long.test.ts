@@ -1,11 +1,11 @@
 import { beforeAll, expect, test } from 'bun:test';
-import { readFileSync, symlinkSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { call, instance, until } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 import { launchRole, type OwnRole, type Role } from '../support/role.ts';
 import { openStack } from '../support/stack.ts';
+import { isInClone, unpackService } from './unpack-service.ts';
 
 /*
  * Replaces the processes of a released version by those of today, and back, as docs/upgrade.md says,
@@ -14,8 +14,7 @@ import { openStack } from '../support/stack.ts';
 const waitMs = 120_000;
 
 const commit = '91b6455';
-/** A shallow clone lacks it. */
-const hasCommit = Bun.spawnSync(['git', 'cat-file', '-e', commit]).success;
+const hasCommit = isInClone(commit);
 const today = instance.root;
 const released = makeFolder();
 // The released version refuses the shorter leases of other tests.
@@ -24,10 +23,7 @@ const running = new Map<Role, OwnRole>();
 
 beforeAll(async () => {
   if (!hasCommit) return;
-  const files = ['src', 'package.json', 'openapi.yaml', 'tsconfig.json', 'bunfig.toml'];
-  const archive = Bun.spawn(['git', 'archive', commit, ...files], { stdout: 'pipe' });
-  await Bun.spawn(['tar', '-x', '-C', released], { stdin: archive.stdout }).exited;
-  symlinkSync(resolve('node_modules'), join(released, 'node_modules'));
+  await unpackService(commit, released);
   for (const role of ['api', 'relay', 'search-consumer', 'history-consumer'] as const)
     await replace(role, released);
 });

@@ -1,10 +1,13 @@
 import type { Api } from '../../local/api.ts';
 import type { Control } from '../../local/control.ts';
-import type { Endpoints } from '../../local/endpoints.ts';
+import { type Endpoints, toRedisAddress } from '../../local/endpoints.ts';
 import type { Environment, Instance } from '../../local/instance.ts';
 import { defaultTokenRequest, fetchToken, type TokenRequest } from '../../local/token.ts';
+import { createLogger } from '../../src/lib/log.ts';
+import { closeStore, openStore } from '../../src/store/connection.ts';
 import type { Print } from '../../src/terminal/print.ts';
 import { untilIdle } from '../journal/pipeline.ts';
+import { Bank, bankOrg } from './bank.ts';
 import { Client } from './client.ts';
 import { type InjectedFault, injectFaults } from './inject-faults.ts';
 import { type Group, judge, type Verdict } from './judge.ts';
@@ -80,6 +83,12 @@ export async function runChaos(deps: RunDeps): Promise<Report> {
     groups.push({ organisation, api, clients, readReplica: keepReplica(api) });
   }
 
+  const store = openStore(toRedisAddress(endpoints), createLogger('bank', 'silent'));
+  using _store = { [Symbol.dispose]: () => closeStore(store) };
+  const { token } = await toApi({ org: bankOrg });
+  const listApis = () => network.apiUrls.map((url) => ({ url, token }));
+  const bank = new Bank({ listApis, store, backupEveryMs: 5_000, seed });
+
   const beganMs = performance.now();
   const nowMs = () => performance.now() - beganMs;
   const writing = AbortSignal.timeout(lengthMs);
@@ -87,6 +96,7 @@ export async function runChaos(deps: RunDeps): Promise<Report> {
     await Promise.all(clients.map((client) => client.run(writing)));
     return nowMs();
   });
+  const banking = bank.run(writing);
   const onFault = (text: string) => print(`${(nowMs() / 1_000).toFixed(1).padStart(7)} s  ${text}`);
   const faults = await injectFaults({ ...deps, nowMs, onFault }, schedule);
   const overMs = Math.max(lengthMs, ...faults.map(({ untilMs }) => untilMs));
@@ -96,15 +106,18 @@ export async function runChaos(deps: RunDeps): Promise<Report> {
     const isSearchable = await untilSearchable(api, plans, searchableWithinMs);
     return { org: organisation.org, clients, searchableAfterMs: isSearchable ? nowMs() - fromMs : undefined };
   });
-  await Promise.all(written);
+  await Promise.all([...written, banking]);
 
   print('Waiting until nothing is pending …');
   const idle = await untilIdle(admin, searchableWithinMs, print);
   const idleAfterMs = idle ? nowMs() - overMs : undefined;
   const reported = await Promise.all(reports);
   print('Comparing …');
+  print(`The bank test made ${bank.counts.moves} transactions and ${bank.counts.backups} backups.`);
+  const verdict = await judge(endpoints, admin, groups);
   return {
-    ...(await judge(endpoints, admin, groups)),
+    ...verdict,
+    findings: new Map([...verdict.findings, ['faults in the bank test', await bank.audit()]]),
     faults,
     unanswered,
     idleAfterMs,

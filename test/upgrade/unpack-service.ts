@@ -1,0 +1,13 @@
+import { symlinkSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+
+/** A shallow clone lacks earlier commits. */
+export const isInClone = (commit: string) => Bun.spawnSync(['git', 'cat-file', '-e', commit]).success;
+
+/** Writes what the processes of a commit need to a folder, with today's packages. */
+export async function unpackService(commit: string, folder: string): Promise<void> {
+  const files = ['src', 'package.json', 'openapi.yaml', 'tsconfig.json', 'bunfig.toml'];
+  const archive = Bun.spawn(['git', 'archive', commit, ...files], { stdout: 'pipe' });
+  await Bun.spawn(['tar', '-x', '-C', folder], { stdin: archive.stdout }).exited;
+  symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
+}
