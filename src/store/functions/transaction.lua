@@ -64,7 +64,7 @@ do
     request.has_begun = true
     if next(parts) then
       -- The plans are newer than the declaration, or a source that `agrees` would seem to cover them.
-      state.number, state.has_changed = digits(number_after(state.number, 0, request.now)), true
+      state.number = digits(next_number())
       declarations.write(org, parts, state.number)
     end
     for _, change in ipairs(changes) do
