@@ -4,6 +4,7 @@ import { createSignIn } from '../auth/sign-in.ts';
 import { readSiteConfig } from '../config/site.ts';
 import { type Config, sharedSettings } from '../config.ts';
 import { openSearch } from '../es/client.ts';
+import { extendHistoryMapping } from '../es/history-index.ts';
 import { watchLiveFields } from '../es/live-fields.ts';
 import { findNodeRefusal } from '../es/node-refusal.ts';
 import type { Limits } from '../handlers/context.ts';
@@ -81,6 +82,7 @@ export async function runApi(
   const cache = new Cache(config.cacheBytes);
   store.cache = cache;
   store.streamBytes = config.streamBytes;
+  store.maxPlans = config.plansPerOrg;
   store.meter = measureCommits(metrics);
   const feed = new Feed(store, config.feedBytes);
   const blocking = openBlocking(config, logger);
@@ -101,6 +103,7 @@ export async function runApi(
   const following = Promise.all([
     untilUpgraded(store, drained.signal).then(() => tail.follow(drained.signal)),
     gate.run(checkEveryMs(config), drained.signal),
+    extendHistoryMapping(search, logger, drained.signal),
     watchLiveFields(search, () => readGenerations(store), logger, checkEveryMs(config), drained.signal),
   ]);
   const requestLimits = createRequestLimits(config);
