@@ -57,7 +57,9 @@ async function save(result: string, on = page) {
 }
 async function undoLatest() {
   await history.getByRole('button', { name: /^Undo/ }).first().click();
-  await bar().getByText('Undone').waitFor();
+  await bar()
+    .getByText(/^Undone/)
+    .waitFor();
 }
 
 test('the search shows the ID, and opens all variants with last year’s values', async () => {
@@ -128,6 +130,7 @@ test('rates change in all variants with one Save, after a word on the benchmark'
   await save('Saved: 7 variants.');
   expect((await readVariants()).map(({ premiums }) => premiums[0].prices[21])).toEqual(Array(7).fill(422.71));
   await history.getByText('Rates: −5%, in 7 variants').waitFor();
+  page.on('dialog', (dialog) => dialog.accept());
   await undoLatest();
   expect(await readVariants()).toEqual(original);
   await button('Name and documents').click();
@@ -135,30 +138,42 @@ test('rates change in all variants with one Save, after a word on the benchmark'
   await button('Cost sharing').click();
 });
 
-test('a variant that fails is named, with Retry and Undo', async () => {
-  const failOnce = async () => {
-    const refuse = (route) =>
-      route.request().method() === 'PUT'
-        ? route.fulfill({ status: 503, json: { title: 'Service unavailable' } })
-        : route.fallback();
-    await page.route(/-03(:|%3A)2027$/, refuse);
-    await cell('Specialist visit, Silver (').fill('$99');
-    await save('Saved: 2 of 3 variants.');
-    await bar().getByText('Limited cost sharing (03) failed. Service unavailable.').waitFor();
-    await page.unrouteAll();
+test('a lost answer is unknown, even after a reload, and Retry sends the identical request', async () => {
+  const sent = [];
+  await page.route('**/v1/transactions', async (route) => {
+    sent.push([route.request().headers()['idempotency-key'], route.request().postData()]);
+    if (sent.length > 1) return route.fallback();
+    await route.fetch();
+    await route.abort();
+  });
+  await cell('Specialist visit, Silver (').fill('$99');
+  await save('It is unknown whether this was saved.');
+  await expectGoodView(page);
+  await page.reload();
+  await button('Retry').click();
+  await bar().getByText('Saved: 3 variants.').waitFor();
+  expect(sent).toEqual([sent[0], sent[0]]);
+  expect(JSON.parse(sent[0][1]).updatesBenchmark).toBe(true);
+  await page.unrouteAll();
+  await button('Undo').click();
+  await bar().getByText('Undone: 3 variants.').waitFor();
+  expect(await readVariants()).toEqual(original);
+});
+
+test('a save starts over if somebody writes just before it', async () => {
+  const interfere = async (route) => {
+    const body = JSON.stringify({ ...original[3], birthCost: 7 });
+    await fetch(`${api}/v1/plans/${toId('03')}`, {
+      method: 'PUT',
+      headers: { ...headers, 'if-match': '*' },
+      body,
+    });
+    await route.fallback();
   };
-  for (const retries of [false, true]) {
-    await failOnce();
-    if (retries) {
-      await button('Retry').click();
-      await bar().getByText('Saved: 3 variants.').waitFor();
-      expect((await readCopays('specialist')).slice(0, 4)).toEqual([99, 99, 0, 99]);
-    } else await expectGoodView(page);
-    await button('Undo').click();
-    await bar().getByText('Undone').waitFor();
-    expect(await readVariants()).toEqual(original);
-    expect(await button('Discard').count()).toBe(0);
-  }
+  await page.route('**/v1/transactions', interfere, { times: 1 });
+  await cell('Specialist visit, Silver (').fill('$98');
+  await save('Saved: 3 variants.');
+  expect([(await readVariants())[3].birthCost, (await readCopays('specialist'))[3]]).toEqual([7, 98]);
 });
 
 test('two people edit different cells and both edits survive; the same cell asks', async () => {
@@ -170,26 +185,24 @@ test('two people edit different cells and both edits survive; the same cell asks
   expect([(await readCopays('specialist'))[1], (await readCopays('primary-care'))[1]]).toEqual([91, 41]);
 
   await cell('Specialist visit, Silver (', other).fill('$92');
-  // The question appears while the plan is read again, when an answer would be ignored.
-  const reloaded = Promise.withResolvers<void>();
-  await other.route('**/v1/plans/*', async (route) => {
-    if ((await button('Keep mine', other).count()) > 0) await reloaded.promise;
-    await route.fallback();
-  });
   await save('to $91 while you were editing', other);
-  expect(await button(/^Keep/, other).and(other.locator(':disabled')).count()).toBe(2);
-  reloaded.resolve();
   expect((await readCopays('specialist'))[1]).toBe(91);
   await button('Keep mine', other).click();
   await save('Saved: 3 variants.', other);
   expect((await readCopays('specialist')).slice(0, 4)).toEqual([92, 92, 0, 92]);
   await other.close();
+
+  await button('Undo').click();
+  await bar()
+    .getByText(/Not undone.*\$91 copay → \$92 copay/)
+    .waitFor();
 });
 
 async function remove() {
-  page.once('dialog', (dialog) => dialog.accept());
   await button('Delete').click();
-  await bar().getByText('Deleted').waitFor();
+  await bar()
+    .getByText(/^Deleted/)
+    .waitFor();
 }
 
 test('a plan is copied to next year, and deleted, with all its variants', async () => {
@@ -251,5 +264,7 @@ test('the sample plan is created, changed, deleted and restored, and the eight q
   await undoLatest();
   await expectHits(changed);
   await remove();
-  expect(browser.problems.filter((problem) => !/status of (404|503)/.test(problem))).toEqual([]);
+  expect(browser.problems.filter((problem) => !/status of (401|404|412)|ERR_FAILED/.test(problem))).toEqual(
+    [],
+  );
 });

@@ -2,20 +2,20 @@ import type { Plan } from '../../../plan/types.ts';
 import { readYear } from '../../../sheets/cells.ts';
 import { navigate, toHref } from '../../navigation/location.ts';
 import { focusContent } from '../../navigation/place.ts';
+import { prepareCreate } from './actions.ts';
 import { isVariant } from './columns.ts';
 import { readDollars } from './cost-fields.ts';
 import { Form, TextField } from './form.tsx';
 import { copyPlan, findPlanName, makeEmptyPlan } from './new-plan.ts';
-import { findOwnOrg, openStore } from './store.ts';
+import { findOwnOrg } from './store.ts';
 import { useWrites, WriteReport } from './use-writes.tsx';
-import { toCreateSteps } from './writes.ts';
 
 /** Creates copies of these variants or, without any, an empty plan. Then it opens the result. */
 export function CreateForm({ originals }: { readonly originals: readonly Plan[] }) {
   const [original] = originals;
   const known = original && findPlanName(original);
-  const writes = useWrites(({ verb, written: [first], failed }) => {
-    if (verb !== 'Created' || first === undefined || failed.length > 0) return;
+  const writes = useWrites(`new ${original?.objectId ?? ''}`, (_, [first]) => {
+    if (first === undefined) return;
     navigate(toHref({ plan: first.objectId }));
     focusContent();
   });
@@ -31,10 +31,7 @@ export function CreateForm({ originals }: { readonly originals: readonly Plan[] 
       const values = { planName: text('planName'), planType: text('planType'), deductible, today };
       plans.push(makeEmptyPlan(await findOwnOrg(), { ...name, ...values }));
     }
-    const store = openStore(known && `Copied from ${[known.id, known.planYear].filter(Boolean).join(', ')}`);
-    const stored = await Promise.all(plans.map(({ objectId }) => store.read(objectId)));
-    if (stored.some(Boolean)) throw new Error('This plan already exists. Choose another ID or year.');
-    await writes.run('Created', toCreateSteps(store, plans));
+    await writes.run('Created', () => prepareCreate(plans, original));
   };
   return (
     <>

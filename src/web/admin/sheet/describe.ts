@@ -1,5 +1,7 @@
 /** Says what has changed in the variants of a plan, each change once. */
+
 import { groupBy } from '../../../lib/group-by.ts';
+import type { PlanChange } from '../../../plan/checks/plan-change.ts';
 import {
   type ChangeLine,
   describeRevisions,
@@ -61,10 +63,12 @@ function describeVariant(before: Plan, after: Plan): ChangeLine[] {
   ];
 }
 
-export function describeVariants(pairs: readonly (readonly [before: Plan, after: Plan])[]): SharedLine[] {
-  const lines = pairs.flatMap(([before, after]) =>
-    describeVariant(before, after).map((line) => ({ line, objectId: after.objectId })),
-  );
+export function describeVariants(changes: readonly PlanChange[]): SharedLine[] {
+  const lines = changes.flatMap(({ before, after }) => {
+    const own =
+      before && after ? describeVariant(before, after) : [{ name: after ? 'Plan added' : 'Plan deleted' }];
+    return own.map((line) => ({ line, objectId: (before ?? after)?.objectId ?? '' }));
+  });
   return [...groupBy(lines, ({ line }) => writeLine(line)).values()].flatMap((group) =>
     group.slice(0, 1).map(({ line }) => ({ ...line, objectIds: group.map(({ objectId }) => objectId) })),
   );

@@ -3,7 +3,7 @@ import { checkPlan } from '../../../plan/checks/check-plan.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { type Column, groupAlike, listColumns } from './columns.ts';
 import { type CostField, listCostFields } from './cost-fields.ts';
-import { applyEdits, type Cell, type Draft } from './edits.ts';
+import { applyEdits, type Cell, type Draft, findConflicts } from './edits.ts';
 import { listRateFields } from './rate-fields.ts';
 
 export const toCell = (field: Cell['field'], { objectIds }: Column): Cell => ({ field, objectIds });
@@ -21,6 +21,8 @@ export function layOut(plans: readonly Plan[]) {
 export function evaluate(layout: ReturnType<typeof layOut>, draft: Draft) {
   const { plans, columns, rateGroups } = layout;
   const edited = plans.map((plan) => applyEdits(plan, draft.edits));
+  const changes = plans.map((before, at) => ({ before, after: edited[at] }));
+  const conflicts = plans.flatMap((plan) => findConflicts(plan, draft.edits));
   const isTouched = ({ key }: CostField) =>
     [...draft.edits, ...draft.typos].some(({ field }) => field.key === key);
   const costFields = listCostFields([...plans, ...edited]);
@@ -28,7 +30,17 @@ export function evaluate(layout: ReturnType<typeof layOut>, draft: Draft) {
     ...costFields.flatMap((field) => columns.map((column) => toCell(field, column))),
     ...rateGroups.flatMap(({ column, fields }) => fields.map((field) => toCell(field, column))),
   ];
-  return { ...layout, draft, edited, costFields, cells, isTouched, findings: checkPlan(edited) };
+  return {
+    ...layout,
+    draft,
+    edited,
+    changes,
+    conflicts,
+    costFields,
+    cells,
+    isTouched,
+    findings: checkPlan(edited),
+  };
 }
 
 export type Editor = ReturnType<typeof evaluate> & {

@@ -4,7 +4,7 @@ import type { Plan } from '../../../plan/types.ts';
 import { useLoaded } from '../../api.ts';
 import { Changed, Loaded, toTime } from '../../ui/parts.tsx';
 import { nameVariant } from './columns.ts';
-import type { SharedLine } from './describe.ts';
+import { describeVariants, type SharedLine } from './describe.ts';
 import type { Save, Written } from './saves.ts';
 import { readChanges, readSaves } from './store.ts';
 
@@ -22,15 +22,18 @@ export function History(props: {
 }) {
   const { objectId, plans, changeToken } = props;
   const [limit, setLimit] = useState(pageSize);
-  const found = useLoaded(() => readSaves(objectId, plans, changeToken), `${changeToken}`);
+  const found = useLoaded(
+    () => readSaves(objectId, plans, changeToken, limit),
+    `${changeToken} ${plans.length} ${limit}`,
+  );
   return (
     <section class="card side" aria-labelledby="who">
       <h2 id="who">Who changed what</h2>
       <Loaded of={found}>
-        {(saves) => (
+        {({ saves, hasMore }) => (
           <ul>
             {saves.length === 0 && <li class="soft">No changes yet.</li>}
-            {saves.slice(0, limit).map((save) => {
+            {saves.map((save) => {
               const isRestorable = save.writes.some((write) =>
                 plans.every((plan) => plan.objectId !== write.objectId),
               );
@@ -45,7 +48,7 @@ export function History(props: {
                 />
               );
             })}
-            {saves.length > limit && (
+            {hasMore && (
               <li>
                 <button type="button" class="link" onClick={() => setLimit(limit + pageSize)}>
                   Show older changes
@@ -69,7 +72,10 @@ function Entry({
   readonly onUndo: Undo;
 }) {
   const { kind, actor, at, statedByClient, writes } = save;
-  const found = useLoaded(() => readChanges(save), '');
+  const found = useLoaded(
+    async () => (kind === 'change' ? describeVariants(await readChanges(writes)) : []),
+    '',
+  );
   const toLine = ({ objectIds, ...line }: SharedLine) => (
     <div key={JSON.stringify(line)}>
       <b>{line.name}</b>
@@ -83,7 +89,11 @@ function Entry({
     <li>
       {onUndo && (
         <button type="button" class="link undo" onClick={() => onUndo(writes)}>
-          Undo<span class="hide"> {found.value?.[0]?.name ?? 'the deletion'}</span>
+          Undo
+          <span class="hide">
+            {' '}
+            {found.value?.[0]?.name ?? (kind === 'delete' ? 'the deletion' : 'the change')}
+          </span>
         </button>
       )}
       {kind === 'change' ? (

@@ -48,6 +48,11 @@ export function findPlanName(plan: Plan): PlanName {
   return { id: isVariant(plan) ? splitVariant(id).standardId : id, planYear: plan.planYear };
 }
 
+/** Such as `98101TX0010003, 2027`. */
+export function namePlan(plan: Plan | undefined): string {
+  return plan === undefined ? 'a plan' : [findPlanName(plan).id, plan.planYear].filter(Boolean).join(', ');
+}
+
 /** Moves a date by whole years. The last day of February stays the last day. */
 function moveDay(day: string | undefined, years: number): string | undefined {
   if (day === undefined || years === 0) return day;

@@ -1,75 +1,54 @@
-import { useState } from 'preact/hooks';
+import type { ComponentChildren } from 'preact';
 import { count } from '../../../lib/count.ts';
 import { groupBy } from '../../../lib/group-by.ts';
-import { countsTowardBenchmark, findKind } from '../../../plan/kind.ts';
-import type { Plan } from '../../../plan/types.ts';
-import { useLoaded } from '../../api.ts';
+import { mayMoveBenchmark } from '../../../plan/checks/credit-effect.ts';
 import { listVariants } from './columns.ts';
+import { useCreditEffect } from './credits.ts';
 import type { Editor } from './editor.ts';
-import { applyEdits, type Conflict, emptyDraft, isDirty, settle } from './edits.ts';
+import { type Conflict, emptyDraft, isDirty, settle } from './edits.ts';
 import { showValue } from './field.ts';
 import { isRateField } from './rate-fields.ts';
-import { openStore, readMarket } from './store.ts';
-import { WriteReport, type Writes } from './use-writes.tsx';
-import { readConflicts, toSaveSteps } from './writes.ts';
+import type { Writes } from './use-writes.tsx';
+import type { Transaction } from './writes.ts';
 
 /** Stays in view while there are edits, or a result to show. */
-export function SaveBar({
-  editor,
-  writes,
-  onConflict,
-}: {
+export function SaveBar(props: {
   readonly editor: Editor;
   readonly writes: Writes;
-  readonly onConflict: () => Promise<void>;
+  readonly prepare: (reason: string) => Promise<Transaction | undefined>;
+  /** The result of the last write. */
+  readonly children: ComponentChildren;
 }) {
-  const { draft, change, findings } = editor;
+  const { editor, writes } = props;
+  const { draft, change, changes, findings } = editor;
   const { edits, typos } = draft;
-  const [found, setFound] = useState<readonly Conflict[]>([]);
-  const { isBusy, setBusy } = writes;
-  // Editing the cell again also resolves its conflict.
-  const conflicts = found.filter((conflict) =>
-    edits.some(
-      ({ field, objectId, from, isSettled }) =>
-        field.key === conflict.field.key &&
-        objectId === conflict.objectId &&
-        from === conflict.from &&
-        isSettled === conflict.isSettled,
-    ),
-  );
-  const save = async (reason: string) => {
-    const store = openStore(reason);
-    // Blocks input, because edits made during the save would be lost.
-    setBusy(true);
-    const read = await readConflicts(store, edits);
-    setFound(read);
-    // Like Retry, this completes a save that has failed in part, so that one Undo reverses all of it.
-    const { verb, failed = [], written = [] } = writes.report ?? {};
-    const isRest =
-      verb === 'Saved' && edits.every((edit) => failed.some(({ objectId }) => objectId === edit.objectId));
-    await (read.length > 0
-      ? onConflict()
-      : writes.run('Saved', toSaveSteps(store, edits), isRest ? written : []));
-    setBusy(false);
-  };
+  const { isBusy, isLocked } = writes;
+  const conflicts = isLocked ? [] : editor.conflicts;
+  const effect = useCreditEffect(changes);
+  const showsEffect = edits.some(({ field }) => isRateField(field)) || changes.some(mayMoveBenchmark);
+  const maySave = !isLocked && typos.length + conflicts.length === 0;
+  const save = (reason: string) => writes.run('Saved', () => props.prepare(reason));
   const discard = () => change(() => emptyDraft);
-  if (!isDirty(draft) && writes.report === undefined) return null;
+  if (!isDirty(draft) && !isBusy && writes.report === undefined) return null;
   const variantCount = new Set(edits.map(({ objectId }) => objectId)).size;
   const changeCount = new Set(edits.map(({ field, from, to }) => JSON.stringify([field.key, from, to]))).size;
   return (
     <section class="card save" aria-label="Save">
-      {/* Undo also discards the unsaved rest of a partial save, which would otherwise make the variants differ. */}
-      <WriteReport writes={writes} onUndo={writes.report?.verb === 'Saved' ? discard : undefined} />
+      {props.children}
+      {isBusy && !isDirty(draft) && <p role="status">Working…</p>}
       <Conflicts
         of={conflicts}
-        isBusy={isBusy}
         onSettle={(own, keepsMine) =>
           change((last) =>
             own.reduce((next, conflict) => settle(next, editor.plans, conflict, keepsMine), last),
           )
         }
       />
-      <Benchmark editor={editor} />
+      {showsEffect && !isLocked && (
+        <p class="report" role="status">
+          {effect?.lines.join(' ') ?? 'Checking the effect on tax credits…'}
+        </p>
+      )}
       {isDirty(draft) && (
         <form
           class="row"
@@ -94,10 +73,10 @@ export function SaveBar({
             autocomplete="off"
             placeholder="Why? For example: the insurer’s correction"
           />
-          <button type="button" disabled={isBusy} onClick={discard}>
+          <button type="button" disabled={isLocked} onClick={discard}>
             Discard
           </button>
-          <button type="submit" class="go" disabled={isBusy || typos.length + conflicts.length > 0}>
+          <button type="submit" class="go" disabled={!maySave || effect === undefined}>
             {isBusy ? 'Saving…' : findings.length > 0 ? 'Save anyway' : 'Save'}
           </button>
         </form>
@@ -108,7 +87,6 @@ export function SaveBar({
 
 function Conflicts(props: {
   readonly of: readonly Conflict[];
-  readonly isBusy: boolean;
   readonly onSettle: (conflicts: readonly Conflict[], keepsMine: boolean) => void;
 }) {
   const cells = [...groupBy(props.of, ({ field, theirs, to }) => JSON.stringify([field.key, theirs, to]))];
@@ -127,10 +105,10 @@ function Conflicts(props: {
               {theirs !== undefined && theirs !== from && ` to ${field.show(theirs)}`} while you were editing.
               Yours is {showValue(field, to)}. Nothing is saved yet.
             </p>
-            <button type="button" disabled={props.isBusy} onClick={() => props.onSettle(own, false)}>
+            <button type="button" onClick={() => props.onSettle(own, false)}>
               Keep theirs
             </button>
-            <button type="button" disabled={props.isBusy} onClick={() => props.onSettle(own, true)}>
+            <button type="button" onClick={() => props.onSettle(own, true)}>
               Keep mine
             </button>
           </div>
@@ -138,27 +116,4 @@ function Conflicts(props: {
       })}
     </>
   );
-}
-
-function Benchmark({ editor: { plans, draft } }: { readonly editor: Editor }) {
-  const edits = draft.edits.filter(({ field }) => isRateField(field) || field.key === '/ehbShare');
-  if (edits.length === 0) return null;
-  const plan = plans.find((each) => countsTowardBenchmark(findKind(each)));
-  return (
-    <p class="report" role="status">
-      {plan === undefined ? (
-        'This moves no benchmark: only individual silver plans on the exchange set one.'
-      ) : findKind(plan).isDental ? (
-        'Dental rates for children can move the benchmark, and so the tax credit, of families.'
-      ) : (
-        <Moves before={plan} after={applyEdits(plan, edits)} />
-      )}
-    </p>
-  );
-}
-
-function Moves({ before, after }: { readonly before: Plan; readonly after: Plan }) {
-  const { value, error } = useLoaded(() => readMarket(before), JSON.stringify(before.premiums));
-  if (error !== undefined) return <>Whether this moves a benchmark is unknown. {error}</>;
-  return <>{value?.(after) ?? 'Checking the benchmarks…'}</>;
 }

@@ -1,45 +1,35 @@
 import { expect, test } from 'bun:test';
 import { writeLine } from '../../../plan/document/describe.ts';
 import { describeVariants } from './describe.ts';
-import { groupSaves } from './saves.ts';
+import { groupSaves, hasWhole } from './saves.ts';
 import { edit, silver } from './sheet.fixture.ts';
 
-const at = (seconds: number, more = {}) => ({
-  revision: seconds,
-  at: new Date(seconds * 1000).toISOString(),
-  operation: 'replace',
-  actor: 'developer',
-  ...more,
-});
-const group = (histories, cut = '') =>
+/** Takes the writes oldest first, each as its plan, change set and operation. */
+const group = (...writes) =>
   groupSaves(
-    Object.entries(histories).map(([objectId, items]) => ({
-      objectId,
-      items,
-      isTruncated: objectId === cut,
-    })),
-  ).map(({ writes }) => writes.map(({ revision }) => revision));
+    writes
+      .map(([objectId, changeSet, operation = 'replace'], at) => ({
+        objectId,
+        revision: at + 1,
+        operation,
+        statedByClient: { changeSet },
+      }))
+      .reverse(),
+  );
+const listRevisions = (saves) => saves.map(({ writes }) => writes.map(({ revision }) => revision));
 
-test('a save is the revisions of one actor, reason and moment, with each variant once', () => {
-  expect(group({ a: [at(3), at(1)], b: [at(4), at(2)] })).toEqual([
-    [3, 4],
-    [1, 2],
-  ]);
-  for (const other of [at(60), at(2, { actor: 'importer' }), at(2, { statedByClient: { reason: 'Typo' } })])
-    expect(group({ a: [at(1)], b: [other] })).toHaveLength(2);
-  expect(group({ a: [at(1)], b: [at(2, { operation: 'repair' })] })).toEqual([[1]]);
+test('a save is a change set with each variant once, or a single write', () => {
+  const saves = group(['a', 'x'], ['a'], ['b'], ['b', 'x'], ['a', 'x'], ['b', undefined, 'repair']);
+  expect(listRevisions(saves)).toEqual([[5], [3], [2], [1, 4]]);
 });
 
-test('a variant that the previous save left out stays with its own save', () => {
-  expect(group({ a: [at(7), at(1)], b: [at(6)] })).toEqual([[6, 7], [1]]);
-});
-
-test('a save that may be incomplete is not offered', () => {
-  expect(group({ a: [at(100), at(50)], b: [at(101), at(51), at(2)] }, 'a')).toEqual([[100, 101]]);
+test('a save is whole once the revisions before it are read', () => {
+  expect(hasWhole(group(['a'], ['a', 'x'], ['b', 'x']), 1)).toBe(false);
+  expect(hasWhole(group(['b'], ['a'], ['a', 'x'], ['b', 'x']), 1)).toBe(true);
 });
 
 const describe = (after) =>
-  describeVariants(silver.map((plan, index) => [plan, after[index]])).map(
+  describeVariants(silver.map((before, index) => ({ before, after: after[index] }))).map(
     (line) => `${writeLine(line)} × ${line.objectIds.length}`,
   );
 

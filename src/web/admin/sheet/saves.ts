@@ -1,72 +1,55 @@
-/** Finds the saves in the histories of a plan's variants. The API has a revision for each variant, and no link between them. */
-import { groupBy } from '../../../lib/group-by.ts';
-import type { RevisionSummary } from '../../../plan-files/revisions.ts';
+/** Groups the revisions of a plan's variants by their change set. */
+import type { components } from '../../../routes/generated/types.ts';
+
+export type Revision = components['schemas']['PlanRevision'];
 
 /** One revision of one variant. */
 export interface Written {
   readonly objectId: string;
   readonly revision: number;
   readonly kind: 'create' | 'change' | 'delete';
+  /** The variant's revision before it, if that is known. */
+  readonly previous: number | undefined;
 }
 
-export interface Save extends Pick<RevisionSummary, 'actor' | 'at' | 'statedByClient'> {
-  readonly kind: Written['kind'];
-  /** Each with the revision before it. */
-  readonly writes: (Written & { readonly previous: number | undefined })[];
+export interface Save extends Pick<Revision, 'actor' | 'at' | 'statedByClient'> {
+  /** `change` if its writes are of several kinds. */
+  kind: Written['kind'];
+  readonly writes: Written[];
 }
-
-export interface VariantHistory {
-  readonly objectId: string;
-  /** Newest first. */
-  readonly items: readonly RevisionSummary[];
-  /** Whether older revisions exist. */
-  readonly isTruncated: boolean;
-}
-
-/** The writes of one save follow each other within this time. */
-const maxGapMs = 10_000;
 
 const kinds = { create: 'create', delete: 'delete', replace: 'change', patch: 'change' } as const;
 
-type Revision = RevisionSummary & Save['writes'][number];
-
-/** Joins the closest neighbors first, so that a variant stays with its own save when two follow each other. */
-function cluster(revisions: readonly Revision[]): Revision[][] {
-  const clusters = new Map(revisions.map((each) => [each, [each]]));
-  const neighbors = revisions.flatMap((later, at) => {
-    const earlier = revisions[at - 1];
-    return earlier ? { earlier, later, gapMs: Date.parse(later.at) - Date.parse(earlier.at) } : [];
-  });
-  for (const { earlier, later, gapMs } of neighbors.toSorted((a, b) => a.gapMs - b.gapMs)) {
-    const joined = [earlier, later].flatMap((each) => clusters.get(each) ?? []);
-    if (gapMs > maxGapMs || new Set(joined.map(({ objectId }) => objectId)).size < joined.length) continue;
-    for (const each of joined) clusters.set(each, joined);
+/**
+ * A revision without a change set is a save of its own. A change set that wrote a variant twice is two saves, because a
+ * transaction can undo only one of them.
+ *
+ * @param revisions newest first, like the result
+ */
+export function groupSaves(revisions: readonly Revision[]): Save[] {
+  const saves: Save[] = [];
+  const bySet = new Map<string | number, Save>();
+  const latest = new Map<string, number>();
+  for (const { objectId, revision, operation, ...about } of revisions.toReversed()) {
+    if (operation === 'repair') continue;
+    const kind = kinds[operation];
+    const key = about.statedByClient?.changeSet ?? revision;
+    let save = bySet.get(key);
+    if (save === undefined || save.writes.some((write) => write.objectId === objectId)) {
+      save = { ...about, kind, writes: [] };
+      bySet.set(key, save);
+      saves.push(save);
+    }
+    if (save.kind !== kind) save.kind = 'change';
+    save.writes.push({ objectId, revision, kind, previous: latest.get(objectId) });
+    latest.set(objectId, revision);
   }
-  return [...new Set(clusters.values())];
+  return saves.reverse();
 }
 
-/** Groups revisions by actor, reason and time, newest first. Omits saves that a truncated history may have only in part. */
-export function groupSaves(histories: readonly VariantHistory[]): Save[] {
-  const revisions = histories
-    .flatMap(({ objectId, items }) =>
-      items.flatMap((item, at): Revision[] =>
-        item.operation === 'repair'
-          ? []
-          : [{ ...item, objectId, kind: kinds[item.operation], previous: items[at + 1]?.revision }],
-      ),
-    )
-    .toSorted((a, b) => a.revision - b.revision);
-  const alike = groupBy(revisions, ({ kind, actor, statedByClient }) =>
-    JSON.stringify([kind, actor, statedByClient?.reason, statedByClient?.onBehalfOf]),
-  );
-  const cut = Math.max(
-    0,
-    ...histories.map(({ items, isTruncated }) => (isTruncated && items.at(-1)?.revision) || 0),
-  );
-  return [...alike.values()]
-    .flatMap(cluster)
-    .flatMap((writes) =>
-      writes[0] !== undefined && writes[0].revision > cut ? { ...writes[0], writes } : [],
-    )
-    .toSorted((a, b) => b.revision - a.revision);
-}
+/** Whether the newest `count` saves can be shown without reading older revisions. */
+export const hasWhole = (saves: readonly Save[], count: number): boolean =>
+  saves.length > count &&
+  saves
+    .slice(0, count)
+    .every(({ writes }) => writes.every(({ kind, previous }) => kind === 'create' || previous !== undefined));

@@ -1,22 +1,22 @@
 /** The sheet's requests. */
 
+import type { PlanChange } from '../../../plan/checks/plan-change.ts';
 import { findVariantInId, listVariantIds, parseObjectId, toPriorYearId } from '../../../plan/id.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { client, listPlans, take } from '../../api.ts';
 import { readClaims } from '../../claims.ts';
+import { ProblemError } from '../../problem.ts';
 import { readToken } from '../../session.ts';
 import { findOrg } from '../../ui/find-org.ts';
-import { benchmarkAge, describeMoves, findBenchmarkMoves } from './benchmark.ts';
 import { isVariant } from './columns.ts';
-import { describeVariants } from './describe.ts';
-import { groupSaves, type Save, type VariantHistory } from './saves.ts';
-import type { Store, Stored } from './writes.ts';
+import { groupSaves, hasWhole, type Revision, type Save, type Written } from './saves.ts';
+import type { Stored, Transaction } from './writes.ts';
 
 type Answer<Value> = Promise<{ data?: Value; error?: unknown; response: Response }>;
 
 const toRevision = (etag: string | null): number => Number(etag?.replaceAll(/\D/g, ''));
 
-async function takeIfFound<Value>(request: Answer<Value>): Promise<Value | undefined> {
+export async function takeIfFound<Value>(request: Answer<Value>): Promise<Value | undefined> {
   return (await request).response.status === 404 ? undefined : take(request);
 }
 
@@ -27,107 +27,106 @@ async function read(objectId: string): Promise<Stored | undefined> {
   return plan && { plan, revision: toRevision((await request).response.headers.get('etag')) };
 }
 
-async function takeRevision(request: Answer<unknown>): Promise<number | undefined> {
-  const { ok, status, headers } = (await request).response;
-  if (status === 412) return undefined;
-  if (!ok) await take(request);
-  return toRevision(headers.get('etag') ?? headers.get('change-token'));
+const readsAtOnce = 8;
+
+/** Returns those that exist. It asks for each by its ID, because a search could lag and miss one. */
+export async function readPlans(objectIds: readonly string[]): Promise<Stored[]> {
+  const found: (Stored | undefined)[] = [];
+  for (let at = 0; at < objectIds.length; at += readsAtOnce)
+    found.push(...(await Promise.all(objectIds.slice(at, at + readsAtOnce).map(read))));
+  return found.filter((stored) => stored !== undefined);
 }
 
-/** @param reason what the history says about the writes */
-export function openStore(reason = ''): Store {
-  // Waits for indexing, so that the next search finds the change.
-  const common = {
-    Prefer: 'wait=5, return=minimal',
-    ...(reason && { 'Change-Reason': encodeURIComponent(reason) }),
-  };
-  const at = (revision: number) => ({ ...common, 'If-Match': `"${revision}"` });
-  return {
-    read,
-    put(plan, revision) {
-      const header = revision === undefined ? { ...common, 'If-None-Match': '*' } : at(revision);
-      const params = { path: { objectId: plan.objectId }, header };
-      return takeRevision(client.PUT('/v1/plans/{objectId}', { params, body: plan }));
-    },
-    remove: (objectId, revision) =>
-      takeRevision(
-        client.DELETE('/v1/plans/{objectId}', { params: { path: { objectId }, header: at(revision) } }),
-      ),
-    undo({ objectId, revision }, current) {
-      const params = { path: { objectId, revision }, header: current === undefined ? common : at(current) };
-      return takeRevision(client.POST('/v1/plans/{objectId}/revisions/{revision}/undo', { params }));
-    },
-  };
-}
-
-/** Reads all variants of a plan. It asks for each by its ID, because a search could lag and miss one. */
-export async function readVariants(objectId: string): Promise<Plan[]> {
-  const opened = (await read(objectId))?.plan;
-  if (opened !== undefined && !isVariant(opened)) return [opened];
+export async function readVariants(objectId: string): Promise<Stored[]> {
+  const opened = await read(objectId);
+  if (opened !== undefined && !isVariant(opened.plan)) return [opened];
   if (parseObjectId(objectId) === undefined) return [];
-  const all = await Promise.all(
-    listVariantIds(objectId).map(async (id) => (id === objectId ? opened : (await read(id))?.plan)),
-  );
-  return all.flatMap((plan) => (plan !== undefined && isVariant(plan) ? plan : []));
+  return (await readPlans(listVariantIds(objectId))).filter(({ plan }) => isVariant(plan));
 }
 
 export async function readLastYear(objectId: string): Promise<Plan[]> {
   const earlier = toPriorYearId(objectId);
-  return earlier === undefined ? [] : readVariants(earlier);
+  return earlier === undefined ? [] : (await readVariants(earlier)).map(({ plan }) => plan);
 }
 
-/** @param changeToken a write that the history must include */
+const answerTimeoutMs = 30_000;
+const maxReasonLength = 500;
+const kinds = { created: 'create', replaced: 'change', deleted: 'delete' } as const;
+
+/**
+ * Returns the writes that changed something.
+ *
+ * @param id of the change set. A transaction that is sent again with it applies once.
+ */
+export async function transact(id: string, { reason, writes }: Transaction): Promise<Written[]> {
+  const name = [...reason.replaceAll(/[\p{Cc}\p{Cs}]/gu, ' ')].slice(0, maxReasonLength).join('');
+  const header = {
+    'Idempotency-Key': id,
+    'Change-Set': id,
+    'Change-Reason': encodeURIComponent(name),
+    // Waits for indexing, so that the next search finds the change.
+    Prefer: 'wait=5',
+  };
+  const signal = AbortSignal.timeout(answerTimeoutMs);
+  const body = { updatesBenchmark: true, writes: [...writes] };
+  const request = client.POST('/v1/transactions', { params: { header }, body, signal });
+  const { items } = await take(request).catch(async (error) => {
+    if (!(error instanceof ProblemError))
+      throw signal.aborted ? new Error('The server did not answer in time.') : error;
+    // A proxy's answer has no status in its body.
+    throw new ProblemError(error.message, { ...error.problem, status: (await request).response.status });
+  });
+  return items.flatMap(({ objectId, outcome, revision }, at) => {
+    const previous = writes[at]?.action === 'undo' ? undefined : writes[at]?.revision;
+    return outcome === 'unchanged' ? [] : { objectId, revision, kind: kinds[outcome], previous };
+  });
+}
+
+/**
+ * Returns the newest `count` saves, and whether there are more.
+ *
+ * @param changeToken a write that the history must include
+ */
 export async function readSaves(
   objectId: string,
   plans: readonly Plan[],
   changeToken: number,
-): Promise<Save[]> {
+  count: number,
+): Promise<{ readonly saves: readonly Save[]; readonly hasMore: boolean }> {
   const hasVariants = plans.length === 0 ? findVariantInId(objectId) !== undefined : plans.some(isVariant);
-  const histories = (hasVariants ? listVariantIds(objectId) : [objectId]).map(
-    async (id): Promise<VariantHistory> => {
-      const header = changeToken > 0 ? { 'Change-Token': `${changeToken}` } : {};
-      const params = { path: { objectId: id }, query: { limit: 100 }, header };
-      const page = await takeIfFound(client.GET('/v1/plans/{objectId}/revisions', { params }));
-      return { objectId: id, items: page?.items ?? [], isTruncated: page?.cursor !== undefined };
-    },
-  );
-  return groupSaves(await Promise.all(histories));
+  const filter = { objectId: hasVariants ? listVariantIds(objectId) : [objectId], limit: 100 };
+  const header = changeToken > 0 ? { 'Change-Token': `${changeToken}` } : {};
+  const revisions: Revision[] = [];
+  let query: typeof filter & { cursor?: string } = filter;
+  for (;;) {
+    const { items, cursor } = await take(client.GET('/v1/revisions', { params: { query, header } }));
+    revisions.push(...items);
+    const saves = groupSaves(revisions);
+    if (cursor === undefined || hasWhole(saves, count))
+      return { saves: saves.slice(0, count), hasMore: saves.length > count };
+    query = { ...filter, cursor };
+  }
 }
 
-export async function readChanges({ kind, writes }: Save) {
-  const readAt = async (objectId: string, revision: number) =>
-    (
-      await take(
-        client.GET('/v1/plans/{objectId}/revisions/{revision}', { params: { path: { objectId, revision } } }),
-      )
-    ).plan;
-  const pairs: [Plan, Plan][] = [];
+async function readAt(objectId: string, revision: number | undefined): Promise<Plan | undefined> {
+  if (revision === undefined) throw new Error('The history no longer has the earlier version.');
+  const params = { path: { objectId, revision } };
+  return (await take(client.GET('/v1/plans/{objectId}/revisions/{revision}', { params }))).plan ?? undefined;
+}
+
+export async function readChanges(writes: readonly Written[]): Promise<PlanChange[]> {
+  const changes: PlanChange[] = [];
   // One variant at a time, because an organization may send only so many requests at once.
-  for (const { objectId, revision, previous } of writes.toSorted((a, b) =>
+  for (const { objectId, revision, previous, kind } of writes.toSorted((a, b) =>
     a.objectId.localeCompare(b.objectId),
   )) {
-    if (kind !== 'change' || previous === undefined) continue;
-    const [before, after] = await Promise.all([readAt(objectId, previous), readAt(objectId, revision)]);
-    if (before && after) pairs.push([before, after]);
+    const [before, after] = await Promise.all([
+      kind === 'create' ? undefined : readAt(objectId, previous),
+      kind === 'delete' ? undefined : readAt(objectId, revision),
+    ]);
+    changes.push({ before, after });
   }
-  return describeVariants(pairs);
-}
-
-/** Loads the market, and returns a function that describes how new rates for this plan would affect its benchmarks. */
-export async function readMarket(before: Plan): Promise<(after: Plan) => string> {
-  const { state, planYear } = before;
-  if (state === undefined || planYear === undefined)
-    return () => 'This plan has no state or year, so it moves no benchmark.';
-  const path = { state, planYear };
-  const [positions, declaration] = await Promise.all([
-    take(
-      client.GET('/v1/markets/{state}/{planYear}/positions', {
-        params: { path, query: { age: benchmarkAge, metalLevel: 'Silver' } },
-      }),
-    ),
-    takeIfFound(client.GET('/v1/markets/{state}/{planYear}', { params: { path } })),
-  ]);
-  return (after) => describeMoves(findBenchmarkMoves(before, after, positions, declaration ?? {}));
+  return changes;
 }
 
 export const findOwnOrg = (): Promise<string> =>

@@ -1,79 +1,150 @@
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+/**
+ * Sends one transaction at a time. It ends as done, refused, or unknown. An unknown one is kept, also across a reload,
+ * and nothing else is written until the user sends it again or dismisses it.
+ */
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { count } from '../../../lib/count.ts';
 import { toReason } from '../../api.ts';
-import { nameVariant } from './columns.ts';
 import type { Written } from './saves.ts';
-import { openStore } from './store.ts';
-import { type Outcome, runSteps, type Step, toUndoSteps } from './writes.ts';
+import { transact } from './store.ts';
+import { openTabStorage } from './tab-storage.ts';
+import { hasProblem, isRefusal, type Transaction } from './writes.ts';
 
 type Verb = 'Saved' | 'Created' | 'Deleted' | 'Undone';
 
-interface Report extends Outcome {
+interface Request extends Transaction {
+  readonly id: string;
   readonly verb: Verb;
 }
 
-/**
- * Runs the writes of several variants, and keeps their outcome for Retry and Undo.
- *
- * @param onEnded gets each outcome, with the variants that are now as they should be
- */
-export function useWrites(onEnded: (report: Report, done: readonly string[]) => Promise<void> | void) {
-  const [report, setReport] = useState<Report>();
+type Report =
+  | { readonly outcome: 'done'; readonly verb: Verb; readonly written: readonly Written[] }
+  | { readonly outcome: 'refused'; readonly verb: Verb; readonly error: unknown }
+  | { readonly outcome: 'unknown'; readonly request: Request; readonly error?: unknown };
+
+type Prepare = () => Promise<Transaction | undefined>;
+
+const maxAttempts = 5;
+
+/** @param name under which the tab keeps an unanswered request */
+export function useWrites(
+  name: string,
+  onDone: (verb: Verb, written: readonly Written[]) => Promise<void> | void,
+) {
+  const kept = useMemo(() => openTabStorage(`request ${name}`), [name]);
+  const [report, setReport] = useState((): Report | undefined => {
+    const text = kept.read();
+    return text === undefined ? undefined : { outcome: 'unknown', request: JSON.parse(text) };
+  });
   const [isBusy, setBusy] = useState(false);
-  const run = async (verb: Verb, steps: readonly Step[], earlier: readonly Written[] = []) => {
+
+  async function send(request: Request, isRepeated: boolean): Promise<Report> {
+    const { id, verb } = request;
+    kept.write(JSON.stringify(request));
+    try {
+      return { outcome: 'done', verb, written: await transact(id, request) };
+    } catch (error) {
+      return isRefusal(error, isRepeated)
+        ? { outcome: 'refused', verb, error }
+        : { outcome: 'unknown', request, error };
+    }
+  }
+
+  /** Starts over if somebody else writes between `prepare` and the commit. */
+  async function prepareAndSend(verb: Verb, prepare: Prepare): Promise<Report | undefined> {
+    for (let attempt = 1; ; attempt++) {
+      const transaction = await prepare();
+      const sent = transaction && (await send({ ...transaction, verb, id: crypto.randomUUID() }, false));
+      const isOutdated = sent?.outcome === 'refused' && hasProblem(sent.error, 'precondition-failed');
+      if (!isOutdated || attempt === maxAttempts) return sent;
+    }
+  }
+
+  function show(next: Report | undefined): void {
+    if (next?.outcome !== 'unknown') kept.write(undefined);
+    setReport(next);
+  }
+
+  async function follow(work: Promise<Report | undefined>): Promise<void> {
     setBusy(true);
-    const { written, failed } = await runSteps(steps);
-    const ended = { verb, written: [...earlier, ...written], failed };
-    const done = steps
-      .map(({ objectId }) => objectId)
-      .filter((id) => failed.every(({ objectId }) => objectId !== id));
-    await onEnded(ended, done);
-    setReport(ended);
+    setReport(undefined);
+    const ended = await work;
+    if (ended?.outcome === 'done') await onDone(ended.verb, ended.written);
+    show(ended);
     setBusy(false);
+  }
+
+  const isLocked = isBusy || report?.outcome === 'unknown';
+  return {
+    report,
+    isBusy,
+    isLocked,
+    async run(verb: Verb, prepare: Prepare): Promise<void> {
+      if (isLocked) return;
+      await follow(prepareAndSend(verb, prepare).catch((error) => ({ outcome: 'refused', verb, error })));
+    },
+    retry: (request: Request) => follow(send(request, true)),
+    dismiss: () => show(undefined),
   };
-  const undo = (writes: readonly Written[]) => run('Undone', toUndoSteps(openStore('Undo'), writes));
-  return { report, isBusy, setBusy, run, undo, dismiss: () => setReport(undefined) };
 }
 
 export type Writes = ReturnType<typeof useWrites>;
 
-/** Says what was written, and names each variant that was not. */
-export function WriteReport(props: { readonly writes: Writes; readonly onUndo?: (() => void) | undefined }) {
-  const { report, isBusy, run, undo } = props.writes;
+function describe(report: Report): readonly [title: string, detail?: string] {
+  if (report.outcome === 'refused') return [`Not ${report.verb.toLowerCase()}.`, explain(report.error)];
+  if (report.outcome === 'unknown')
+    return [
+      `It is unknown whether this was ${report.request.verb.toLowerCase()}.`,
+      `${report.error ? toReason(report.error) : ''} Either all of it is stored, or none. Retry finishes it, and never applies it twice.`,
+    ];
+  const { verb, written } = report;
+  if (written.length === 0) return [`Already ${verb.toLowerCase()}.`, 'Nothing had to change.'];
+  return [written.length > 1 ? `${verb}: ${count(written.length, 'variant')}.` : `${verb}.`];
+}
+
+const explain = (error: unknown): string =>
+  hasProblem(error, 'precondition-failed')
+    ? 'The plan has changed in the meantime. Try again.'
+    : toReason(error);
+
+export function WriteReport(props: {
+  readonly writes: Writes;
+  readonly onUndo?: (written: readonly Written[]) => void;
+  readonly onDismiss?: () => void;
+}) {
+  const { writes, onUndo, onDismiss } = props;
+  const { report } = writes;
   const text = useRef<HTMLDivElement>(null);
-  // The button that had the focus is gone.
-  useLayoutEffect(() => text.current?.focus({ preventScroll: true }), [report]);
+  useLayoutEffect(() => {
+    // The button that had the focus is gone. A cell keeps it.
+    if (!document.activeElement?.matches('input')) text.current?.focus({ preventScroll: true });
+  }, [report]);
   if (report === undefined) return null;
-  const { verb, written, failed } = report;
-  const total = written.length + failed.length;
-  const share =
-    failed.length > 0 ? `${written.length} of ${count(total, 'variant')}` : count(total, 'variant');
+  const [title, detail] = describe(report);
+  const isDone = report.outcome === 'done';
   return (
-    <div class={failed.length > 0 ? 'row report failed' : 'row report'}>
-      <div ref={text} tabIndex={-1} role={failed.length > 0 ? 'alert' : 'status'}>
-        <b>
-          {total > 1 ? `${verb}: ${share}.` : `${failed.length > 0 ? `Not ${verb.toLowerCase()}` : verb}.`}
-        </b>
-        {failed.map(({ objectId, error }) => (
-          <p key={objectId}>
-            {nameVariant(objectId)} failed. {toReason(error)}
-          </p>
-        ))}
+    <div class={isDone ? 'row report' : 'row report failed'}>
+      <div ref={text} tabIndex={-1} role={isDone ? 'status' : 'alert'}>
+        <b>{title}</b> {detail}
       </div>
-      {failed.length > 0 && (
-        <button type="button" disabled={isBusy} onClick={() => run(verb, failed, written)}>
-          Retry
-        </button>
+      {report.outcome === 'unknown' && (
+        <>
+          <button type="button" class="go" onClick={() => writes.retry(report.request)}>
+            Retry
+          </button>
+          <button
+            type="button"
+            onClick={() => {
+              writes.dismiss();
+              onDismiss?.();
+            }}
+          >
+            Dismiss
+          </button>
+        </>
       )}
-      {written.length > 0 && (verb !== 'Undone' || failed.length > 0) && (
-        <button
-          type="button"
-          disabled={isBusy}
-          onClick={() => {
-            props.onUndo?.();
-            void undo(written);
-          }}
-        >
+      {isDone && onUndo && report.written.length > 0 && report.verb !== 'Undone' && (
+        <button type="button" onClick={() => onUndo(report.written)}>
           Undo
         </button>
       )}

@@ -1,29 +1,30 @@
-/** One plan with all its variants, to edit. `editor.ts` works out what is shown, and `writes.ts` saves it. */
+/** One plan with all its variants, to edit. `editor.ts` works out what is shown, and `actions.ts` saves it. */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { count } from '../../../lib/count.ts';
-import { toPriorYearId } from '../../../plan/id.ts';
-import type { Plan } from '../../../plan/types.ts';
+import { toPriorYearId, withoutVariant } from '../../../plan/id.ts';
 import type { Query } from '../../address/query.ts';
 import { toReason, useLoaded } from '../../api.ts';
 import { mayHave } from '../../session.ts';
 import { Band } from '../../ui/band.tsx';
 import { Failure, Loaded, useTitle } from '../../ui/parts.tsx';
 import { Sheet } from '../../ui/sheet.tsx';
+import { prepareDelete, prepareSave, prepareUndo } from './actions.ts';
 import { toCellId } from './cell.tsx';
+import { isVariant } from './columns.ts';
 import { CreateForm } from './create-form.tsx';
 import { type Editor, evaluate, layOut } from './editor.ts';
-import { type Cell, isDirty } from './edits.ts';
+import { type Cell, emptyDraft, isDirty } from './edits.ts';
 import { FindingList } from './finding-list.tsx';
 import { History } from './history.tsx';
 import { BackToPlans, PlanBand } from './plan-band.tsx';
 import { isRateField } from './rate-fields.ts';
 import { SaveBar } from './save-bar.tsx';
+import type { Written } from './saves.ts';
 import styles from './sheet.css' with { type: 'text' };
-import { openStore, readLastYear, readVariants } from './store.ts';
+import { readLastYear, readVariants } from './store.ts';
 import { type Tab, Tabs } from './tabs.tsx';
 import { useDraft } from './use-draft.ts';
-import { useWrites } from './use-writes.tsx';
-import { toDeleteSteps } from './writes.ts';
+import { useWrites, WriteReport } from './use-writes.tsx';
+import type { Stored } from './writes.ts';
 
 /** The styles come with this script, because every shopper loads `style.css`. */
 function useStyles(): void {
@@ -65,28 +66,42 @@ function NewPlan() {
 
 function StoredPlan({ objectId }: { readonly objectId: string }) {
   const found = useLoaded(() => readVariants(objectId), objectId);
-  return <Loaded of={found}>{(plans) => <PlanSheet objectId={objectId} opened={plans} />}</Loaded>;
+  return <Loaded of={found}>{(stored) => <PlanSheet objectId={objectId} opened={stored} />}</Loaded>;
 }
 
-function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly opened: readonly Plan[] }) {
-  const [plans, setPlans] = useState(opened);
-  const [draft, setDraft] = useDraft(objectId);
-  const [changeToken, setChangeToken] = useState(0);
+/** Keeps the variants as they were last read. */
+function useVariants(objectId: string, opened: readonly Stored[]) {
+  const [stored, setStored] = useState(opened);
   const [error, setError] = useState<string>();
-  const reload = async () => {
-    try {
-      setPlans(await readVariants(objectId));
-      setError(undefined);
-    } catch (thrown) {
-      setError(`The values below may be out of date. ${toReason(thrown)}`);
-    }
+  const read = async () => {
+    const current = await readVariants(objectId);
+    setStored(current);
+    setError(undefined);
+    return current;
   };
-  const writes = useWrites(async ({ verb, written }, done) => {
+  const reload = () =>
+    read().catch((thrown) => setError(`The values below may be out of date. ${toReason(thrown)}`));
+  const plans = useMemo(() => stored.map(({ plan }) => plan), [stored]);
+  return { plans, lastRead: findNewest(stored), error, read, reload };
+}
+
+const findNewest = (items: readonly (Stored | Written)[]) =>
+  Math.max(0, ...items.map(({ revision }) => revision));
+
+function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly opened: readonly Stored[] }) {
+  const { plans, lastRead, error, read, reload } = useVariants(objectId, opened);
+  // Any variant's ID opens the same sheet.
+  const name = opened.every(({ plan }) => isVariant(plan)) ? withoutVariant(objectId) : objectId;
+  const [draft, setDraft] = useDraft(name);
+  const [lastWritten, setLastWritten] = useState(0);
+  const writes = useWrites(name, async (verb, written) => {
     await reload();
-    setChangeToken((last) => Math.max(last, ...written.map(({ revision }) => revision)));
-    if (verb === 'Saved')
-      setDraft((last) => ({ ...last, edits: last.edits.filter((edit) => !done.includes(edit.objectId)) }));
+    setLastWritten(findNewest(written));
+    if (verb === 'Saved') setDraft(() => emptyDraft);
   });
+  const remove = () => writes.run('Deleted', async () => prepareDelete(await read()));
+  const undo = (written: readonly Written[]) =>
+    writes.run('Undone', async () => prepareUndo(await read(), written));
 
   const [showsLastYear, setShowsLastYear] = useState(false);
   const lastYear = useLoaded(
@@ -98,10 +113,9 @@ function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly o
   const editor: Editor = {
     ...useMemo(() => evaluate(layout, draft), [layout, draft]),
     lastYear: lastYear.value ?? [],
-    isReadOnly: !mayWrite || writes.isBusy,
+    isReadOnly: !mayWrite || writes.isLocked,
     change(update) {
-      if (writes.isBusy) return;
-      // Hides Retry, which would send the outdated edits.
+      if (writes.isLocked) return;
       writes.dismiss();
       setDraft(update);
     },
@@ -109,24 +123,13 @@ function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly o
 
   const [place, setPlace] = useState<{ readonly tab: Tab; readonly cell?: Cell }>({ tab: 'Cost sharing' });
   useLayoutEffect(() => place.cell && document.getElementById(toCellId(place.cell))?.focus(), [place]);
-  const remove = () => {
-    const what = plans.length > 1 ? `all ${count(plans.length, 'variant')} of this plan` : 'this plan';
-    if (!confirm(`Delete ${what}? Quotes stop showing it at once. You can undo this.`)) return;
-    void writes.run(
-      'Deleted',
-      toDeleteSteps(
-        openStore(),
-        plans.map((plan) => plan.objectId),
-      ),
-    );
-  };
   return (
     <>
       <PlanBand
         objectId={objectId}
         plans={plans}
         onDelete={mayWrite ? remove : undefined}
-        isPending={isDirty(draft) || writes.isBusy}
+        isPending={isDirty(draft) || writes.isLocked}
       />
       <div class="overlap two">
         <div>
@@ -156,12 +159,18 @@ function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly o
           <History
             objectId={objectId}
             plans={plans}
-            changeToken={changeToken}
-            onUndo={editor.isReadOnly ? undefined : writes.undo}
+            changeToken={Math.max(lastRead, lastWritten)}
+            onUndo={editor.isReadOnly ? undefined : undo}
           />
         </div>
       </div>
-      <SaveBar editor={editor} writes={writes} onConflict={reload} />
+      <SaveBar
+        editor={editor}
+        writes={writes}
+        prepare={async (reason) => prepareSave(await read(), draft.edits, reason)}
+      >
+        <WriteReport writes={writes} onUndo={undo} onDismiss={reload} />
+      </SaveBar>
       <Sheet id="copy" label="Copy this plan" done="Cancel">
         <CreateForm originals={plans} />
       </Sheet>

@@ -1,54 +1,55 @@
 import { expect, test } from 'bun:test';
-import { edit, silver, toId, type } from './sheet.fixture.ts';
-import { runSteps, toSaveSteps, toUndoSteps } from './writes.ts';
+import sample from '../../../../test/fixtures/plan.json' with { type: 'json' };
+import { ProblemError } from '../../problem.ts';
+import { edit, silver, type } from './sheet.fixture.ts';
+import { isRefusal, previewUndo, toSaveWrites } from './writes.ts';
 
-/** Keeps one variant. `interfere` runs before the first write. */
-function saveWith(interfere: (held, plan) => void) {
-  const held = { plan: silver[1], revision: 1 };
-  let attempts = 0;
-  const store = {
-    read: async () => ({ ...held }),
-    async put(plan, revision) {
-      if (attempts++ === 0) interfere(held, plan);
-      return revision === held.revision
-        ? Object.assign(held, { plan, revision: revision + 1 }).revision
-        : undefined;
-    },
-  };
-  const edits = type(silver, { Deductible: '1' }).edits.filter(({ objectId }) => objectId === toId('01'));
-  return runSteps(toSaveSteps(store, edits)).then((outcome) => ({ ...outcome, plan: held.plan }));
-}
+const store = (plans) => plans.map((plan, at) => ({ plan, revision: 10 + at }));
+const { edits } = type(silver, { Deductible: '1' });
 
-const writeFirst = (texts) => (held) => Object.assign(held, { plan: edit(silver, texts)[1], revision: 2 });
-
-test('a stale revision is merged and sent again', async () => {
-  const { plan, written } = await saveWith(writeFirst({ Name: 'Theirs' }));
-  expect([plan, written[0].revision]).toEqual([edit(silver, { Name: 'Theirs', Deductible: '1' })[1], 3]);
+test('a save keeps what others have changed, and names the revisions that it read', () => {
+  const both = edit(silver, { Name: 'Theirs', Deductible: '1' });
+  expect(toSaveWrites(store(edit(silver, { Name: 'Theirs' })), edits)).toEqual(
+    [0, 1, 3].map((at) => ({
+      action: 'put',
+      objectId: both[at].objectId,
+      revision: 10 + at,
+      plan: both[at],
+    })),
+  );
 });
 
-test('a cell that somebody changes during the save is not overwritten', async () => {
-  const { plan, failed } = await saveWith(writeFirst({ Deductible: '2' }));
-  expect(plan.planCostShares.deductible).toBe(2);
-  expect(failed[0].error.message).toContain('“Deductible”');
+test('a conflict in one variant, or its deletion, stops the whole save', () => {
+  expect(toSaveWrites(store(silver.with(3, edit(silver, { Deductible: '2' })[3])), edits)).toBeUndefined();
+  expect(() => toSaveWrites(store(silver.slice(1)), edits)).toThrow('(00) has been deleted');
 });
 
-test('a write whose answer is lost counts as written, so that Undo includes it', async () => {
-  const outcome = await saveWith((held, plan) => {
-    Object.assign(held, { plan, revision: 2 });
-    throw new TypeError('Failed to fetch');
-  });
-  expect(outcome).toMatchObject({ written: [{ revision: 2 }], failed: [] });
+test('a copay that is kept for a service that somebody removed fails, rather than vanishes', () => {
+  const [kept] = type([sample], { 'Yearly physical, copay': '5' }).edits;
+  const stored = store([{ ...sample, linkedPlanServices: [] }]);
+  expect(() => toSaveWrites(stored, [{ ...kept, from: undefined }])).toThrow('no longer has');
 });
 
-test('a rate that is kept for an area that somebody removed fails, rather than vanishes', async () => {
-  const store = { read: async () => ({ plan: { ...silver[0], premiums: [] }, revision: 1 }) };
-  const [kept] = type(silver, { 'Rating area 1': '-5%' }).edits;
-  const { failed } = await runSteps(toSaveSteps(store, [{ ...kept, from: undefined }]));
-  expect(failed[0].error.message).toContain('does not have “Rating area 1”');
+test('an undo keeps later changes, and names one that contradicts it', () => {
+  const saved = edit(silver, { Deductible: '1' });
+  const change = { before: silver[1], after: saved[1] };
+  expect(previewUndo(change, edit(saved, { Name: 'Later' })).after).toEqual(
+    edit(silver, { Name: 'Later' })[1],
+  );
+  expect(() => previewUndo(change, edit(saved, { Deductible: '2' }))).toThrow('Deductible: $1 → $2');
 });
 
-test('an undo that changes nothing does not claim the revision of somebody else', async () => {
-  const store = { read: async () => ({ plan: silver[1], revision: 9 }), undo: async () => 9 };
-  const steps = toUndoSteps(store, [{ objectId: toId('01'), revision: 3, kind: 'change' }]);
-  expect(await runSteps(steps)).toEqual({ written: [], failed: [] });
+const problem = (status, code, errors = []) =>
+  new ProblemError('', { status, type: `urn:planbase:problem:${code}`, errors });
+
+test.each([
+  ['no answer', false, false, new TypeError('Failed to fetch')],
+  ['a proxy’s timeout', false, false, new ProblemError('', { status: 504 })],
+  ['an unknown outcome', false, false, problem(503, 'outcome-unknown')],
+  ['an outage', true, false, problem(503, 'unavailable')],
+  ['an expired token', true, false, problem(401, 'unauthenticated')],
+  ['a server without transactions', true, false, problem(404, 'not-found')],
+  ['an old revision', true, true, problem(412, 'precondition-failed', [{ pointer: '/writes/0/revision' }])],
+])('%s proves that nothing is stored: %p at first, %p after a lost answer', (_, first, later, error) => {
+  expect([isRefusal(error, false), isRefusal(error, true)]).toEqual([first, later]);
 });

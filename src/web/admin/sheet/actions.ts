@@ -1,0 +1,51 @@
+/** Prepares the transaction of each of the sheet's buttons. It is undefined if the user declines. */
+import { count } from '../../../lib/count.ts';
+import type { Plan } from '../../../plan/types.ts';
+import { confirmCredits, readCreditEffect } from './credits.ts';
+import type { Edit } from './edits.ts';
+import { namePlan } from './new-plan.ts';
+import type { Written } from './saves.ts';
+import { readChanges, readPlans } from './store.ts';
+import { previewUndo, type Stored, type Transaction, toSaveWrites } from './writes.ts';
+
+type Prepared = Transaction | undefined;
+
+export function prepareSave(stored: readonly Stored[], edits: readonly Edit[], reason: string): Prepared {
+  const writes = toSaveWrites(stored, edits);
+  return writes && { writes, reason: reason || `Edited ${namePlan(stored[0]?.plan)}` };
+}
+
+export async function prepareCreate(plans: readonly Plan[], original: Plan | undefined): Promise<Prepared> {
+  const taken = await readPlans(plans.map(({ objectId }) => objectId));
+  if (taken.length > 0) throw new Error('This plan already exists. Choose another ID or year.');
+  const changes = plans.map((after) => ({ before: undefined, after }));
+  if (!(await confirmCredits('Add this plan? Quotes show it at once.', changes))) return undefined;
+  return {
+    reason: original
+      ? `Copied from ${namePlan(original)} to ${namePlan(plans[0])}`
+      : `Added ${namePlan(plans[0])}`,
+    writes: plans.map((plan) => ({ action: 'put', objectId: plan.objectId, revision: 0, plan })),
+  };
+}
+
+export async function prepareDelete(stored: readonly Stored[]): Promise<Prepared> {
+  if (stored.length === 0) throw new Error('Someone else has already deleted this plan.');
+  const { lines } = await readCreditEffect(stored.map(({ plan }) => ({ before: plan, after: undefined })));
+  const what = stored.length > 1 ? `all ${count(stored.length, 'variant')} of this plan` : 'this plan';
+  const question = `Delete ${what}? Quotes stop showing it at once. You can undo this.`;
+  if (!confirm([question, ...lines].join('\n\n'))) return undefined;
+  return {
+    reason: `Withdrew ${namePlan(stored[0]?.plan)}`,
+    writes: stored.map(({ plan, revision }) => ({ action: 'delete', objectId: plan.objectId, revision })),
+  };
+}
+
+export async function prepareUndo(stored: readonly Stored[], written: readonly Written[]): Promise<Prepared> {
+  const plans = stored.map(({ plan }) => plan);
+  const changes = (await readChanges(written)).map((change) => previewUndo(change, plans));
+  if (!(await confirmCredits('Undo this change?', changes))) return undefined;
+  return {
+    reason: `Undid a change to ${namePlan(plans[0] ?? changes[0]?.after)}`,
+    writes: written.map(({ objectId, revision }) => ({ action: 'undo', objectId, revision })),
+  };
+}

@@ -1,0 +1,52 @@
+/** Reads the markets that a change affects, to show its effect on tax credits. */
+import { useMemo } from 'preact/hooks';
+import type { MarketName, StoredMarket } from '../../../plan/checks/benchmark-moves.ts';
+import {
+  type CreditEffect,
+  findCreditEffect,
+  listAffectedMarkets,
+} from '../../../plan/checks/credit-effect.ts';
+import type { PlanChange } from '../../../plan/checks/plan-change.ts';
+import { listBenchmarkGroups } from '../../../plan/rating/declaration.ts';
+import { client, toReason, useLoaded } from '../../api.ts';
+import { readPlans, takeIfFound } from './store.ts';
+
+async function readMarkets(names: readonly MarketName[]): Promise<StoredMarket[]> {
+  const markets: StoredMarket[] = [];
+  for (const { org, ...path } of names) {
+    const params = { path, query: { org, hasOptionalPlans: true } };
+    const declared = (await takeIfFound(client.GET('/v1/markets/{state}/{planYear}', { params }))) ?? {};
+    const objectIds = new Set(listBenchmarkGroups(declared).flatMap((group) => group.objectIds));
+    const stored = await readPlans([...objectIds]);
+    markets.push({ org, ...path, declared, plans: stored.map(({ plan }) => plan) });
+  }
+  return markets;
+}
+
+const toUnknown = (reason: string): CreditEffect => ({
+  mayChange: true,
+  lines: [`The effect on tax credits is unknown. ${reason}`],
+});
+
+export const readCreditEffect = (changes: readonly PlanChange[]): Promise<CreditEffect> =>
+  readMarkets(listAffectedMarkets(changes)).then(
+    (markets) => findCreditEffect(changes, markets),
+    (error) => toUnknown(toReason(error)),
+  );
+
+/** Returns whether to go on. Asks only if tax credits may change. */
+export async function confirmCredits(question: string, changes: readonly PlanChange[]): Promise<boolean> {
+  const { mayChange, lines } = await readCreditEffect(changes);
+  return !mayChange || confirm([question, ...lines].join('\n\n'));
+}
+
+/** Reads each market once, however often the changes are edited. Returns undefined meanwhile. */
+export function useCreditEffect(changes: readonly PlanChange[]): CreditEffect | undefined {
+  const names = useMemo(() => listAffectedMarkets(changes), [changes]);
+  const { value, error, isOld } = useLoaded(() => readMarkets(names), JSON.stringify(names));
+  return useMemo(() => {
+    if (names.length === 0) return findCreditEffect(changes, []);
+    if (error !== undefined) return toUnknown(error);
+    return value === undefined || isOld ? undefined : findCreditEffect(changes, value);
+  }, [changes, value, error, isOld]);
+}

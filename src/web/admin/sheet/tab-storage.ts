@@ -1,0 +1,20 @@
+import { readClaims } from '../../claims.ts';
+import { readToken } from '../../session.ts';
+import { toStorageName } from '../../site.ts';
+
+/** Keeps a text for the user who is signed in now. It outlasts a reload and an expired token, but not the tab or Sign out. */
+export function openTabStorage(name: string) {
+  const { org, sub } = readClaims(readToken() ?? '');
+  const key = toStorageName(`sheet-${JSON.stringify([org, sub, name])}`);
+  return {
+    read: (): string | undefined => sessionStorage.getItem(key) ?? undefined,
+    write(text: string | undefined): void {
+      sessionStorage.removeItem(key);
+      try {
+        if (text !== undefined) sessionStorage.setItem(key, text);
+      } catch {
+        // The storage is full. The page still has the value, and no outdated one can come back.
+      }
+    },
+  };
+}
