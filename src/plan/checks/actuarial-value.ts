@@ -24,24 +24,29 @@ const assumedYear = 2026;
 
 /** @param before the variant as it is stored */
 export function estimateActuarialValue(before: Plan, after: Plan): ValueEstimate {
-  const share = Number(after.attributes?.['actuarialValue']);
-  const filed = share > 0 && share <= 1 ? Math.round(share * 10_000) / 100 : undefined;
+  const filed = readFiledValue(after);
   const [from, to] = [before, after].map((plan) =>
     findActuarialValue(toPlanCard({ ...plan, premiums: [] }), after.planYear ?? assumedYear),
   );
   // Adding 0 turns -0 into 0.
   const change = from === undefined || to === undefined ? undefined : Math.round((to - from) * 1000) / 10 + 0;
-  const range = findRange(after);
+  const range = findValueRange(after);
   const sum = filed === undefined ? undefined : filed + (change ?? 0);
-  const isHighlighted =
-    sum !== undefined && range !== undefined && (sum < range[0] - 0.5 || sum > range[1] + 0.5);
-  return { filed, change, range, isHighlighted };
+  return { filed, change, range, isHighlighted: isOutside(sum, range) };
 }
+
+export function readFiledValue({ attributes }: Plan): ValueEstimate['filed'] {
+  const share = Number(attributes?.['actuarialValue']);
+  return share > 0 && share <= 1 ? Math.round(share * 10_000) / 100 : undefined;
+}
+
+export const isOutside = (value: number | undefined, range: ValueEstimate['range']): boolean =>
+  value !== undefined && range !== undefined && (value < range[0] - 0.5 || value > range[1] + 0.5);
 
 const levels = new Map(Object.entries({ bronze: 60, silver: 70, gold: 80, platinum: 90 }));
 const reducedLevels = new Map(Object.entries({ '04': 73, '05': 87, '06': 94 }));
 
-function findRange(plan: Plan): ValueEstimate['range'] {
+export function findValueRange(plan: Plan): ValueEstimate['range'] {
   const { metal = '', variant = '01', market } = findKind(plan);
   const margins = findDesignLaw(plan.planYear)?.valueMargins;
   const [level, reduced] = [levels.get(metal), reducedLevels.get(variant)];

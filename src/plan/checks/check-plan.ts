@@ -4,7 +4,7 @@ import { checkAmounts } from './check-amounts.ts';
 import { checkLimits } from './check-limits.ts';
 import { checkRates } from './check-rates.ts';
 import { compareVariants } from './compare-variants.ts';
-import type { Finding } from './finding.ts';
+import { type Finding, type LocatedFinding, mergeFindings } from './finding.ts';
 import { type Subject, toSubject } from './subject.ts';
 
 export type { Finding } from './finding.ts';
@@ -17,11 +17,15 @@ const metals = new Set(['catastrophic', 'bronze', 'silver', 'gold', 'platinum'])
  * @param variants of one plan in one year, in any order. Missing ones are not compared.
  */
 export function checkPlan(variants: readonly Plan[]): Finding[] {
+  return locateFindings(variants).map(({ rate, validFrom, ...finding }) => finding);
+}
+
+export function locateFindings(variants: readonly Plan[]): LocatedFinding[] {
   const subjects = variants
     .map(toSubject)
     .filter(({ kind }) => !kind.isDental)
     .toSorted((a, b) => Number(a.kind.variant ?? 1) - Number(b.kind.variant ?? 1));
-  const findings = merge([
+  const findings = mergeFindings([
     ...subjects.flatMap(checkVariant),
     ...compareVariants(subjects),
     ...checkRates(subjects),
@@ -29,7 +33,7 @@ export function checkPlan(variants: readonly Plan[]): Finding[] {
   // Without a metal level, it may be a kind of plan that the Affordable Care Act does not reach.
   const isRegulated = subjects.some(({ kind }) => metals.has(kind.metal ?? ''));
   return findings
-    .map((finding): Finding => (isRegulated ? finding : { ...finding, severity: 'unusual' }))
+    .map((finding): LocatedFinding => (isRegulated ? finding : { ...finding, severity: 'unusual' }))
     .toSorted((a, b) => Number(a.severity === 'unusual') - Number(b.severity === 'unusual'));
 }
 
@@ -38,13 +42,3 @@ const checkVariant = (subject: Subject): Finding[] =>
     ...fault,
     objectIds: [subject.plan.objectId],
   }));
-
-function merge(findings: readonly Finding[]): Finding[] {
-  const merged = new Map<string, Finding>();
-  for (const finding of findings) {
-    const key = `${finding.service} ${finding.text}`;
-    const objectIds = [...new Set([...(merged.get(key)?.objectIds ?? []), ...finding.objectIds])];
-    merged.set(key, { ...finding, objectIds });
-  }
-  return [...merged.values()];
-}

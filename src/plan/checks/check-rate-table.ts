@@ -15,16 +15,19 @@ interface Stated {
   readonly factor: number;
 }
 
-type Flaw = Pick<Fault, 'code' | 'severity' | 'text'>;
+type Flaw = Pick<Fault, 'code' | 'severity' | 'text' | 'rate'>;
 
 export const nameArea = ({ ratingArea, validFrom = '' }: Premium): string =>
   `Rating area ${ratingArea}${validFrom === '' || validFrom.endsWith('-01-01') ? '' : ` from ${validFrom}`}`;
+
+/** The place of a finding about these rates. */
+export const toArea = ({ ratingArea, validFrom }: Premium) => ({ ratingArea, validFrom });
 
 export function checkRateTable(premium: Premium, { plan, kind }: Subject): Fault[] {
   const stated = listStated(premium);
   const ages = followsFederalCurve(plan, kind) ? checkFederalCurve(stated) : checkOwnCurve(stated);
   return [ages ?? checkLevel(stated, premium), checkTobacco(stated, premium)].flatMap((flaw) =>
-    flaw ? { ...flaw, ratingArea: premium.ratingArea, text: `${nameArea(premium)}: ${flaw.text}` } : [],
+    flaw ? { ...flaw, ...toArea(premium), text: `${nameArea(premium)}: ${flaw.text}` } : [],
   );
 }
 
@@ -56,13 +59,13 @@ function checkFederalCurve(stated: readonly Stated[]): Flaw | undefined {
   if (first === undefined) return undefined;
   const more = others.length === 0 ? '' : ` In all, ${others.length + 1} ages are off the curve.`;
   const text = `${nameRate(first)}, but the federal age curve gives ${toMoney(base * first.factor)}.${more}`;
-  return { code: 'age-curve', severity: 'illegal', text };
+  return { code: 'age-curve', severity: 'illegal', rate: `prices/${first.age}`, text };
 }
 
 function checkOwnCurve(stated: readonly Stated[]): Flaw | undefined {
-  const flaw = { code: 'age-curve', severity: 'illegal' } as const;
   const base = stated.findLast(({ age }) => age <= adultAge);
   for (const [at, each] of stated.entries()) {
+    const flaw = { code: 'age-curve', severity: 'illegal', rate: `prices/${each.age}` } as const;
     const [younger, slack] = [stated[at - 1], findSlack(each.rate)];
     if (younger !== undefined && each.rate + slack < younger.rate)
       return {
@@ -95,6 +98,7 @@ function checkLevel(stated: readonly Stated[], { familyPrices }: Premium): Flaw 
   if (familyPrices !== undefined || youngest === undefined || youngest.rate >= rate / 2) return undefined;
   return {
     ...flaw,
+    rate: `prices/${youngest.age}`,
     text: `${nameRate(youngest)}, less than half of the ${toMoney(rate)} at age ${adultAge}.`,
   };
 }
@@ -107,7 +111,7 @@ function checkTobacco(stated: readonly Stated[], { tobaccoPrices }: Premium): Fl
     const [severity, relation] =
       tobacco < rate ? (['unusual', 'less than'] as const) : (['illegal', 'more than 1.5 times'] as const);
     const text = `the tobacco rate at age ${age} is ${toMoney(tobacco)}, ${relation} the regular ${toMoney(rate)}.`;
-    return { code: 'tobacco-rate', severity, text };
+    return { code: 'tobacco-rate', severity, rate: `tobaccoPrices/${age}`, text };
   }
   return undefined;
 }

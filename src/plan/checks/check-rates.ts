@@ -2,8 +2,9 @@
 import { toMoney } from '../care/cost-sharing.ts';
 import { ageBands, listBandRates } from '../rating/premium.ts';
 import type { Premium } from '../types.ts';
-import { checkRateTable, nameArea } from './check-rate-table.ts';
-import type { Finding } from './finding.ts';
+import { checkRateTable, nameArea, toArea } from './check-rate-table.ts';
+import type { LocatedFinding } from './finding.ts';
+import { nameTier } from './rate-names.ts';
 import type { Subject } from './subject.ts';
 
 /** Rates, and the variants that have them. */
@@ -12,7 +13,7 @@ interface Table {
   readonly owners: [Subject, ...Subject[]];
 }
 
-export function checkRates(subjects: readonly Subject[]): Finding[] {
+export function checkRates(subjects: readonly Subject[]): LocatedFinding[] {
   // The off-exchange variant may be sold in other areas, and a variant without any rates has yet to get them.
   const onExchange = subjects.filter(
     ({ plan, kind: { variant = '00' } }) => variant !== '00' && plan.premiums?.length,
@@ -46,8 +47,8 @@ function listAreas(subjects: readonly Subject[]): Table[][] {
   return [...areas.values()];
 }
 
-/** Returns the first rate in which two tables differ: what it is for, and both amounts. */
-function findDifference(a: Premium, b: Premium): readonly [string, string, string] | undefined {
+/** Returns the first rate in which two tables differ: what it is for, both amounts, and its key. */
+function findDifference(a: Premium, b: Premium): readonly [string, string, string, string] | undefined {
   const show = (rate: unknown) => (typeof rate === 'number' ? toMoney(rate) : 'missing');
   for (const [name, label] of [
     ['prices', 'rate'],
@@ -56,18 +57,28 @@ function findDifference(a: Premium, b: Premium): readonly [string, string, strin
     if (a[name] === b[name]) continue;
     const [first, second] = [listBandRates(a[name]), listBandRates(b[name])];
     const at = first.findIndex((rate, band) => rate !== second[band]);
-    if (at >= 0) return [`${label} at age ${ageBands[at]}`, show(first[at]), show(second[at])];
+    if (at >= 0)
+      return [
+        `${label} at age ${ageBands[at]}`,
+        show(first[at]),
+        show(second[at]),
+        `${name}/${ageBands[at]}`,
+      ];
   }
   if (a.familyPrices === b.familyPrices) return undefined;
   const [first, second]: Record<string, number>[] = [a.familyPrices ?? {}, b.familyPrices ?? {}];
   const tier = Object.keys({ ...first, ...second }).find((name) => first?.[name] !== second?.[name]);
   if (tier === undefined) return undefined;
-  const words = tier.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
-  return [`rate for the tier "${words}"`, show(first?.[tier]), show(second?.[tier])];
+  return [
+    `rate for the tier "${nameTier(tier)}"`,
+    show(first?.[tier]),
+    show(second?.[tier]),
+    `familyPrices/${tier}`,
+  ];
 }
 
 /** The variants of a plan are one plan, with one premium (45 CFR 156.80(d), 156.420). */
-function compareTables(tables: readonly Table[], onExchange: readonly Subject[]): Finding[] {
+function compareTables(tables: readonly Table[], onExchange: readonly Subject[]): LocatedFinding[] {
   const [first, second] = tables
     .map(({ premium, owners }) => ({ premium, owners: onExchange.filter((each) => owners.includes(each)) }))
     .filter(({ owners }) => owners.length > 0);
@@ -84,7 +95,8 @@ function compareTables(tables: readonly Table[], onExchange: readonly Subject[])
       code: 'rates-differ',
       severity: 'illegal',
       objectIds: listIds(onExchange),
-      ratingArea: first.premium.ratingArea,
+      ...toArea(first.premium),
+      ...(difference && { rate: difference[3] }),
       text: `${nameArea(first.premium)}: ${detail}. On-exchange variants must share their rates.`,
     },
   ];
