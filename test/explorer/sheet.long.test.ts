@@ -198,6 +198,22 @@ test('two people edit different cells and both edits survive; the same cell asks
     .waitFor();
 });
 
+test('Tab skips Remove, a draft outlasts an expired token, and Ctrl+S saves it', async () => {
+  await cell('Primary care visit, Silver 94').press('Tab');
+  await page.keyboard.type('$93\n');
+  await cell('Specialist visit, Silver (').press('Home');
+  await page.keyboard.press('ArrowLeft');
+  await button('Remove Specialist visit').and(page.locator(':focus')).waitFor();
+  await page.getByLabel('Reason').fill('Filed again');
+  await page.route('**/v1/transactions', (route) => route.fulfill({ status: 401, json: {} }), { times: 1 });
+  await page.keyboard.press('Control+s');
+  await signIn(page, org);
+  expect(await cell('Specialist visit, Silver (').inputValue()).toBe('$93');
+  await page.keyboard.press('Control+s');
+  await history.getByText(': Filed again').waitFor();
+  expect((await readCopays('specialist'))[1]).toBe(93);
+});
+
 async function remove() {
   await button('Delete').click();
   await bar()
@@ -216,6 +232,45 @@ test('a plan is copied to next year, and deleted, with all its variants', async 
   expect((await readVariants(2028)).map(({ validFrom }) => validFrom)).toEqual(Array(7).fill('2028-01-01'));
   await remove();
   expect((await readVariants(2028)).filter(Boolean)).toEqual([]);
+});
+
+test('a new plan gets counties and rates, and is quoted', async () => {
+  await page.goto(`${api}/explore#view=sheet`);
+  for (const [label, text] of Object.entries({
+    'Plan ID': 'NEW',
+    Year: '2027',
+    'Plan type': 'HMO',
+    Deductible: '500',
+  }))
+    await page.getByLabel(label).fill(text);
+  await button('Create').click();
+  await page.getByText('The plan has no rates').waitFor();
+  await button('Go to Metal level').click();
+  await page.keyboard.type('Silver');
+  await cell('EHB share').fill('99%');
+  await button('Rates').click();
+  await button('Add a rating area').click();
+  const form = page.getByRole('dialog');
+  for (const [label, text] of Object.entries({
+    State: 'Delaware',
+    number: '1',
+    Counties: 'Sussex',
+    'age 21': '400',
+  }))
+    await form.getByLabel(label).fill(text);
+  await expectGoodView(page);
+  await button('Add').click();
+  await button('Counties').click();
+  expect(await form.getByLabel('Counties').inputValue()).toBe('Sussex County');
+  await form.getByLabel('Counties').fill('Sussex, Kent');
+  await button('Change').click();
+  await form.waitFor({ state: 'hidden' });
+  await cell('Age 40, Rating area 1').fill('511');
+  await save('Saved.');
+  const body = JSON.stringify({ county: '10001', planYear: 2027, people: [{ age: 40 }, { age: 64 }] });
+  const quote = await (await fetch(`${api}/v1/quotes`, { method: 'POST', headers, body })).json();
+  expect(quote.items).toMatchObject([{ objectId: `${org}:NEW:2027`, premium: 511 + 1200 }]);
+  await remove();
 });
 
 test('the sample plan is created, changed, deleted and restored, and the eight queries follow', async () => {

@@ -2,8 +2,8 @@ import { useState } from 'preact/hooks';
 import { namedServices } from '../../../plan/care/service-words.ts';
 import { openSheet, Sheet } from '../../ui/sheet.tsx';
 import type { Editor } from './editor.ts';
-import { addService } from './edits.ts';
 import { Form, TextField } from './form.tsx';
+import { addService } from './new-service.ts';
 
 export function AddService({ editor }: { readonly editor: Editor }) {
   const { plans, draft, change } = editor;

@@ -38,22 +38,29 @@ type AmountName = keyof typeof amountNames;
 
 const usualAmounts = ['deductible', 'familyDeductible', 'outOfPocketLimit', 'familyOutOfPocketLimit'];
 
+// `Object.keys` forgets the type of the keys.
+export const amountFields = (Object.keys(amountNames) as AmountName[]).map(
+  (name): CostField<number> => ({
+    key: `/planCostShares/${name}`,
+    name: amountNames[name],
+    isMinor: !usualAmounts.includes(name),
+    read: (plan) => plan.planCostShares[name],
+    write: (plan, value) => ({ ...plan, planCostShares: withProperty(plan.planCostShares, name, value) }),
+    show: toMoney,
+    parse: parseDollars(name === 'deductible' || name === 'copay'),
+  }),
+);
+
 function listAmountFields(plans: readonly Plan[]): CostField<number>[] {
   // The plan-level copay is not editable if it is derived from the benefits.
   const isDerived = plans.every(
     (plan) => plan.benefits && plan.planCostShares.copay === findHighestCopay(plan),
   );
-  // `Object.keys` forgets the type of the keys.
-  const names = (Object.keys(amountNames) as AmountName[]).filter((name) => name !== 'copay' || !isDerived);
-  return names.map((name) => ({
-    key: `/planCostShares/${name}`,
-    name: amountNames[name],
-    isMinor: !usualAmounts.includes(name) && plans.every((plan) => plan.planCostShares[name] === undefined),
-    read: (plan) => plan.planCostShares[name],
-    write: (plan, value) => ({ ...plan, planCostShares: withProperty(plan.planCostShares, name, value) }),
-    show: toMoney,
-    parse: parseDollars(name === 'deductible' || name === 'copay'),
-  }));
+  return amountFields
+    .filter(({ name }) => name !== amountNames.copay || !isDerived)
+    .map((field) =>
+      plans.some((plan) => field.read(plan) !== undefined) ? { ...field, isMinor: false } : field,
+    );
 }
 
 /** An object's ID starts with its variant's ID, so variants share only the ending, such as `:physical`. */
@@ -69,13 +76,18 @@ function toCellPrice({ covered = true, copay, coinsurance, per, deductibleApplie
   return present({ covered, copay, coinsurance, per, deductibleApplies: deductibleApplies ?? 'no' });
 }
 
-function parseCellPrice(text: string, stored: Price | undefined): Reading<Price> {
+function parseCellPrice(text: string, shown: Price | undefined): Reading<Price> {
   // For a copay, a bare number means dollars, as in a file's copay column.
-  const isCopay = stored?.copay !== undefined && stored.coinsurance === undefined;
+  const isCopay = shown?.copay !== undefined && shown.coinsurance === undefined;
   const price = parsePrice(text) ?? (isCopay ? parsePrice(`$${text}`) : undefined);
-  return price === undefined
-    ? { error: 'Enter $25, 30% after deductible, $5 and 50%, No charge, or Not covered.' }
-    : { value: toCellPrice(price) };
+  if (price === undefined)
+    return { error: 'Enter $25, 30% after deductible, $5 and 50%, No charge, or Not covered.' };
+  // An amount keeps the terms that the text does not mention. Words such as "No charge" are a whole price.
+  const terms = present({
+    deductibleApplies: shown?.deductibleApplies,
+    per: price.copay ? shown?.per : undefined,
+  });
+  return { value: toCellPrice({ ...(/\d/.test(text) && terms), ...price }) };
 }
 
 function withPrice(benefit: Benefit, price: Price): Benefit {
@@ -100,6 +112,7 @@ export function toBenefitField(id: string, { name, code }: Pick<Benefit, 'name' 
   const isIt = (plan: Plan) => (each: Benefit) => (each.code ?? toCommonId(plan, each.objectId)) === id;
   return {
     key: `/benefits/${id}`,
+    origin: { kind: 'benefit', id, name, ...present({ code }) },
     name: namedServices.find((each) => each.code === code)?.name ?? name,
     isMinor: !usualServices.includes(code ?? ''),
     isService: true,
@@ -154,6 +167,7 @@ function makeLinked({ _org }: Plan, objectId: string, name: string): Linked {
 /** Returns the name, the copay and the deductible of one of the `linkedPlanServices`. */
 export function toLinkedFields(id: string, title: string) {
   const key = `/linkedPlanServices/${id}`;
+  const origin = { kind: 'linked', id, name: title } as const;
   const find = (plan: Plan) => plan.linkedPlanServices.find(({ objectId }) => objectId === toOwnId(plan, id));
   const replace = (plan: Plan, ...services: Linked[]): Plan => {
     const all = plan.linkedPlanServices;
@@ -166,6 +180,7 @@ export function toLinkedFields(id: string, title: string) {
   const name: CostField<string> = {
     key,
     name: title,
+    origin,
     isService: true,
     read: (plan) => find(plan)?.linkedService.name,
     write(plan, value) {
@@ -179,6 +194,7 @@ export function toLinkedFields(id: string, title: string) {
   const toAmount = (member: 'copay' | 'deductible'): CostField<number> => ({
     key: `${key}/planserviceCostShares/${member}`,
     name: `${title}, ${member}`,
+    origin,
     read: (plan) => find(plan)?.planserviceCostShares[member],
     write(plan, value) {
       const service = find(plan);

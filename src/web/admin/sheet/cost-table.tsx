@@ -9,7 +9,7 @@ import { CellInput } from './cell.tsx';
 import { type Column, isVariant, listVariants } from './columns.ts';
 import type { CostField } from './cost-fields.ts';
 import type { Editor } from './editor.ts';
-import { putBack, removeService } from './edits.ts';
+import { putBack, removeRow } from './edits.ts';
 import { isAboutField } from './findings.ts';
 
 export function CostTable({ editor }: { readonly editor: Editor }) {
@@ -70,6 +70,7 @@ export function CostTable({ editor }: { readonly editor: Editor }) {
         )}
         {!editor.isReadOnly && <AddService editor={editor} />}
         <small class="push">
+          {!editor.isReadOnly && 'The left arrow key leads to a row’s Remove button. '}
           {hidesFree && 'Variant 02 has no cost sharing. '}
           {isRated && 'Only CMS’s calculator decides a metal level.'}
         </small>
@@ -92,10 +93,11 @@ function Row({ editor, field }: { readonly editor: Editor; readonly field: CostF
         {field.isService && !editor.isReadOnly && (
           <button
             type="button"
+            tabIndex={-1}
             class={isGone ? 'link' : 'link remove'}
             aria-label={`${isGone ? 'Keep' : 'Remove'} ${field.name}`}
             onClick={() =>
-              change((draft) => (isGone ? putBack(draft, plans, all) : removeService(draft, plans, field)))
+              change((draft) => (isGone ? putBack(draft, plans, all) : removeRow(draft, plans, all)))
             }
           >
             {isGone ? 'Keep' : '×'}

@@ -14,7 +14,8 @@ import { listCostFields } from './cost-fields.ts';
 import { listDetailFields } from './detail-fields.ts';
 import { applyEdits, type Edit } from './edits.ts';
 import { type Field, isSame } from './field.ts';
-import { type AreaRates, describeScaling, isRateField, listRateFields } from './rate-fields.ts';
+import { describeScaling, isRateField, listRateFields } from './rate-fields.ts';
+import type { AreaRates } from './rate-slots.ts';
 
 export interface SharedLine extends ChangeLine {
   /** The variants with this change. */

@@ -1,4 +1,5 @@
 /** The rows of "Name and documents". */
+import { toPercent } from '../../../plan/checks/finding.ts';
 import { toState } from '../../../plan/states.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { readAddress, readDay, readShare, readYesNo } from '../../../sheets/cells.ts';
@@ -6,8 +7,7 @@ import { type Field, toParse, withProperty } from './field.ts';
 
 type Parse = Field['parse'];
 
-const toShare = (value: unknown): string =>
-  Number(value) <= 1 ? `${Number((Number(value) * 100).toFixed(4))}%` : String(value);
+const toShare = (value: unknown): string => (Number(value) <= 1 ? toPercent(Number(value)) : String(value));
 
 const own = (member: keyof Plan, name: string, parse: Parse, show: Field['show'] = String): Field => ({
   key: `/${member}`,
@@ -64,13 +64,15 @@ const metalLevels = [
   'Low',
 ];
 
+export const stateField = own('state', 'State', toParse(toState, 'Enter a state, such as TX.'));
+
 const details = [
   own('planName', 'Name', text),
   own('issuer', 'Insurer', text),
   own('planType', 'Plan type', toParse(String, 'Enter a plan type, such as HMO.', true)),
   own('metalLevel', 'Metal level', oneOf(metalLevels)),
   own('market', 'Market', oneOf(['Individual', 'Small Group', 'Large Group'])),
-  own('state', 'State', toParse(toState, 'Enter a state, such as TX.')),
+  stateField,
   own('validFrom', 'First day', day),
   own('validTo', 'Last day', day),
   own('ehbShare', 'EHB share', toParse(readShare, 'Enter a share, such as 99.5%.'), toShare),
@@ -91,16 +93,17 @@ const documentNames = new Map([
   ['brochure', 'Brochure link'],
 ]);
 
+const address = toParse(readAddress, 'Enter an address that starts with https://.');
+
+export const toDocumentField = (id: string): Field => ({
+  ...entry('documents', id, documentNames.get(id) ?? `Link “${id}”`, address),
+  origin: { kind: 'document', id },
+});
+
 export function listDetailFields(plans: readonly Plan[]): Field[] {
   const kinds = new Set([
     ...documentNames.keys(),
     ...plans.flatMap(({ documents = {} }) => Object.keys(documents)),
   ]);
-  const address = toParse(readAddress, 'Enter an address that starts with https://.');
-  return [
-    ...details,
-    ...[...kinds].map((kind) =>
-      entry('documents', kind, documentNames.get(kind) ?? `Link “${kind}”`, address),
-    ),
-  ];
+  return [...details, ...[...kinds].map(toDocumentField)];
 }

@@ -2,19 +2,12 @@ import { expect, test } from 'bun:test';
 import sample from '../../../../test/fixtures/plan.json' with { type: 'json' };
 import { checkPlan } from '../../../plan/checks/check-plan.ts';
 import { listColumns, listVariants } from './columns.ts';
+import { findConflicts, settle } from './conflicts.ts';
 import { toLinkedFields } from './cost-fields.ts';
 import { evaluate, layOut } from './editor.ts';
-import {
-  addService,
-  applyEdits,
-  emptyDraft,
-  findConflicts,
-  putBack,
-  removeService,
-  settle,
-  typeInto,
-} from './edits.ts';
+import { applyEdits, emptyDraft, putBack, removeRow, typeInto } from './edits.ts';
 import { groupFindings, listRemedies } from './findings.ts';
+import { addService } from './new-service.ts';
 import { apply, edit, findCell, silver, type } from './sheet.fixture.ts';
 
 const listTitles = (plans) =>
@@ -123,9 +116,7 @@ test('a linked service is added, changed and removed', () => {
   });
   expect(putBack(draft, [sample], findCell([added], 'Flu shot'))).toEqual(emptyDraft);
   const changed = type([added], { 'Flu shot, copay': '6' });
-  expect(apply([added], removeService(changed, [added], findCell([added], 'Flu shot').field))).toEqual([
-    sample,
-  ]);
+  expect(apply([added], removeRow(changed, [added], findCell([added], 'Flu shot')))).toEqual([sample]);
 });
 
 test('only a cell that both people changed differently is a conflict', () => {
@@ -146,6 +137,7 @@ test('all findings about one typo are one item', () => {
   expect(groupFindings(findings, draft, silver)[0].map(({ code }) => code)).toEqual([
     'maximum-above-limit',
     'cost-rises',
+    'large-change',
   ]);
 });
 
@@ -166,7 +158,7 @@ test('a service may be named like a member of every object', () => {
 const [physical, physicalCopay] = toLinkedFields('27283xvx9asdff-504', 'Yearly physical');
 
 test('removing a service whose copay somebody else has changed asks first', () => {
-  const draft = removeService(emptyDraft, [sample], physical);
+  const draft = removeRow(emptyDraft, [sample], findCell([sample], physical.name));
   const theirs = physicalCopay.write(sample, 30);
   const [conflict] = findConflicts(theirs, draft.edits);
   expect([findConflicts(sample, draft.edits), conflict.field.name]).toEqual([[], 'Yearly physical']);
@@ -182,4 +174,15 @@ test('a renamed service that somebody else has removed comes back with its amoun
     linkedService: { name: 'Checkup' },
     planserviceCostShares: { copay: 0, deductible: 10 },
   });
+});
+
+test.each([
+  ['50% after deductible', '40%', '40% coinsurance after deductible'],
+  ['$500 per day, then deductible', '450', '$450 copay per day, then deductible'],
+  ['$500 per day', '40%', '40% coinsurance'],
+  ['50% after deductible', '40% no deductible', '40% coinsurance'],
+  ['50% after deductible', 'No charge', 'No charge'],
+])('over "%s", typing "%s" gives "%s"', (stored, typed, price) => {
+  const [plan] = edit(edit(silver, { 'Specialist visit': stored }), { 'Specialist visit': typed });
+  expect(findBenefit(plan, 'specialist').text).toBe(price);
 });

@@ -1,11 +1,8 @@
 /** The user's unsaved edits, and how they merge with changes that others have saved meanwhile. */
 import type { Price } from '../../../plan/care/cost-sharing.ts';
-import { toServiceCode } from '../../../plan/care/service-codes.ts';
-import { namedServices } from '../../../plan/care/service-words.ts';
 import { findKind } from '../../../plan/kind.ts';
 import type { Plan } from '../../../plan/types.ts';
-import { toBenefitField, toLinkedFields } from './cost-fields.ts';
-import { type Field, isSame, showValue } from './field.ts';
+import { type Field, isSame, readSlot, type Slot } from './field.ts';
 
 /** One value of one variant. */
 export interface Edit {
@@ -22,14 +19,10 @@ export interface Edit {
   readonly cellIds?: readonly string[];
 }
 
-/** An edit of a value that somebody else has also changed. */
-export interface Conflict extends Edit {
-  readonly theirs: unknown;
-}
-
 export interface Cell {
   readonly field: Field;
   readonly objectIds: readonly string[];
+  readonly slot?: Slot | undefined;
 }
 
 /** Input that could not be parsed. */
@@ -50,8 +43,19 @@ export const isDirty = ({ edits, typos }: Draft): boolean => edits.length + typo
 export const isIn = ({ field, objectIds }: Cell, edit: Pick<Edit, 'field' | 'objectId'>): boolean =>
   edit.field.key === field.key && objectIds.includes(edit.objectId);
 
+const overlap = (cell: Cell, { field, objectIds }: Cell): boolean =>
+  objectIds.some((objectId) => isIn(cell, { field, objectId }));
+
 export const findTypo = ({ typos }: Draft, cell: Cell): Typo | undefined =>
-  typos.find(({ field, objectIds }) => objectIds.some((objectId) => isIn(cell, { field, objectId })));
+  typos.find((typo) => typo.slot === cell.slot && overlap(cell, typo));
+
+export const findEditOf = ({ edits }: Draft, cell: Cell): Edit | undefined =>
+  edits.find(
+    (edit) => isIn(cell, edit) && !isSame(readSlot(cell.slot, edit.from), readSlot(cell.slot, edit.to)),
+  );
+
+export const nameCell = ({ field, slot }: Pick<Cell, 'field' | 'slot'>): string =>
+  slot === undefined ? field.name : `${slot.name}, ${field.name}`;
 
 /** Returns a plan with its edits, whatever they replace. */
 export const applyEdits = (plan: Plan, edits: readonly Edit[]): Plan =>
@@ -62,34 +66,31 @@ export const applyEdits = (plan: Plan, edits: readonly Edit[]): Plan =>
     .reduce(applyEdit, plan);
 
 /** If somebody else has removed the service, the edit restores it with its former parts. */
-function applyEdit(plan: Plan, { field, to, parts = [] }: Edit): Plan {
-  const missing = field.read(plan) === undefined ? (field.parts ?? []) : [];
-  return missing.reduce((edited, part, at) => part.write(edited, parts[at]), field.write(plan, to));
+function applyEdit(plan: Plan, edit: Edit): Plan {
+  const { field, parts = [] } = edit;
+  const stored = field.read(plan);
+  const missing = stored === undefined ? (field.parts ?? []) : [];
+  return missing.reduce(
+    (edited, part, at) => part.write(edited, parts[at]),
+    field.write(plan, mergeSlots(edit, stored)),
+  );
 }
 
-const readParts = ({ parts }: Field, plan: Plan) => parts?.map((part) => part.read(plan));
-
-/** Returns the edits whose stored value is now neither what the user saw nor what they typed. */
-export function findConflicts(current: Plan, edits: readonly Edit[]): Conflict[] {
-  return edits.flatMap((edit) => {
-    const theirs = edit.field.read(current);
-    const removesTheirs =
-      edit.to === undefined && !edit.isSettled && !isSame(readParts(edit.field, current), edit.parts);
-    const isChanged = removesTheirs || !isSame(theirs, edit.from);
-    const isConflict = edit.objectId === current.objectId && isChanged && !isSame(theirs, edit.to);
-    return isConflict ? { ...edit, theirs } : [];
-  });
+/** Returns an edit's value, with somebody else's changes to the slots that it leaves alone. */
+export function mergeSlots({ field: { slots }, from, to }: Edit, theirs: unknown): unknown {
+  if (slots === undefined || [from, to, theirs].includes(undefined) || isSame(from, theirs)) return to;
+  return slots.reduce((merged, slot) => {
+    const wanted = slot.read(isSame(slot.read(from), slot.read(to)) ? theirs : to);
+    return isSame(slot.read(merged), wanted) ? merged : slot.write(merged, wanted);
+  }, theirs);
 }
 
-/** Resolves a conflict: either the edit replaces the other person's value, or its whole cell is reverted. */
-export function settle(draft: Draft, plans: readonly Plan[], conflict: Conflict, keepsMine: boolean): Draft {
-  const { field, objectId, cellIds = [objectId], theirs } = conflict;
-  if (!keepsMine) return putBack(draft, plans, { field, objectIds: cellIds });
-  const isIt = (edit: Edit) => isIn({ field, objectIds: [objectId] }, edit);
-  return {
-    ...draft,
-    edits: draft.edits.map((edit) => (isIt(edit) ? { ...edit, from: theirs, isSettled: true } : edit)),
-  };
+export const readParts = ({ parts }: Field, plan: Plan) => parts?.map((part) => part.read(plan));
+
+/** Returns the whole value of a cell's field as it is stored, and with the edits. */
+function readField(draft: Draft, plans: readonly Plan[], { field, objectIds }: Cell) {
+  const plan = plans.find(({ objectId }) => objectIds.includes(objectId));
+  return { stored: plan && field.read(plan), edited: plan && field.read(applyEdits(plan, draft.edits)) };
 }
 
 function without(draft: Draft, cell: Cell): Draft {
@@ -144,66 +145,54 @@ export const setCell = (draft: Draft, plans: readonly Plan[], cell: Cell, value:
     cell,
   );
 
+function setSlot(draft: Draft, plans: readonly Plan[], cell: Cell, slot: Slot, value: unknown): Draft {
+  const { stored, edited } = readField(draft, plans, cell);
+  if (edited === undefined) return draft;
+  const whole = slot.write(edited, value);
+  // The same rates can be stored in several forms.
+  const isStored =
+    stored !== undefined && cell.field.slots?.every((each) => isSame(each.read(whole), each.read(stored)));
+  return setCell(draft, plans, cell, isStored ? stored : whole);
+}
+
 export function putBack(draft: Draft, plans: readonly Plan[], cell: Cell): Draft {
+  const { slot } = cell;
+  if (slot) return setSlot(draft, plans, cell, slot, readSlot(slot, readField(draft, plans, cell).stored));
   const isAdded = draft.edits.some((edit) => isIn(cell, edit) && edit.from === undefined);
   // Reverting a newly added service also removes its amounts.
   const isPart = ({ field }: Pick<Cell, 'field'>) => isAdded && field.key.startsWith(`${cell.field.key}/`);
   const { edits, typos } = without(draft, cell);
   const left = {
     edits: edits.filter((edit) => !(isPart(edit) && cell.objectIds.includes(edit.objectId))),
-    typos: typos.filter((typo) => !isPart(typo)),
+    typos: typos.filter((typo) => !isPart(typo) && !overlap(cell, typo)),
   };
   return followCoverage(left, plans, cell);
 }
 
 export function typeInto(draft: Draft, plans: readonly Plan[], cell: Cell, typed: string): Draft {
-  const { field, objectIds } = cell;
+  const { field, slot } = cell;
+  const { show, parse } = slot ?? field;
   const text = typed.trim();
-  const plan = plans.find(({ objectId }) => objectIds.includes(objectId));
-  const stored = plan && field.read(plan);
-  // Unchanged text keeps the stored value, which may not be parseable.
-  if (stored !== undefined && text === showValue(field, stored)) return putBack(draft, plans, cell);
-  const reading = field.parse(text, stored);
-  if ('value' in reading) return setCell(draft, plans, cell, reading.value);
-  return { ...draft, typos: [...without(draft, cell).typos, { ...cell, text: typed, error: reading.error }] };
+  const whole = readField(draft, plans, cell);
+  const [stored, shown] = [readSlot(slot, whole.stored), readSlot(slot, whole.edited)];
+  const { typos } = without(draft, cell);
+  // Unchanged text keeps its value, which may not be parseable.
+  if (text === (shown === undefined ? '' : show(shown))) return { ...draft, typos };
+  const showsAll = slot !== undefined || field.slots === undefined;
+  if (showsAll && stored !== undefined && text === show(stored)) return putBack(draft, plans, cell);
+  const reading = parse(text, shown ?? stored, stored);
+  if ('error' in reading)
+    return { ...draft, typos: [...typos, { ...cell, text: typed, error: reading.error }] };
+  return slot ? setSlot(draft, plans, cell, slot, reading.value) : setCell(draft, plans, cell, reading.value);
 }
 
-/** Removes a service from all variants, with what was typed for it. */
-export function removeService({ edits, typos }: Draft, plans: readonly Plan[], field: Field): Draft {
-  const isOther = (each: { readonly field: Field }) => !`${each.field.key}/`.startsWith(`${field.key}/`);
-  const cell = { field, objectIds: plans.map(({ objectId }) => objectId) };
-  return setCell({ edits: edits.filter(isOther), typos: typos.filter(isOther) }, plans, cell, undefined);
-}
-
-export interface NewService {
-  readonly name: string;
-  /** The price of a benefit, or the copay of a linked service. */
-  readonly price: string;
-  /** Only a linked service has these. Without an ID, it is named after the plan. */
-  readonly linked?: { readonly deductible: string; readonly objectId: string } | undefined;
-}
-
-/** Adds a service to all variants. Returns a text if that is not possible. */
-export function addService(draft: Draft, plans: readonly Plan[], service: NewService): Draft | string {
-  const { name, price, linked } = service;
-  const code =
-    namedServices.find((each) => each.name.toLowerCase() === name.toLowerCase())?.code ?? toServiceCode(name);
-  const fields: readonly Field[] = linked
-    ? toLinkedFields(linked.objectId || `:service-${code}`, name)
-    : [toBenefitField(code, { name, code })];
-  if (plans.some((plan) => fields[0]?.read(applyEdits(plan, draft.edits)) !== undefined))
-    return `The plan already has this service. Change its row instead.`;
-  const objectIds = plans.map(({ objectId }) => objectId);
-  const texts = linked ? [name, price, linked.deductible] : [price];
-  let added = draft;
-  for (const [at, field] of fields.entries()) {
-    const reading = field.parse(texts[at] ?? '', undefined);
-    if ('error' in reading) return `${field.name}: ${reading.error}`;
-    added = setCell(added, plans, { field, objectIds }, reading.value);
-    const free = plans.find((plan) => findKind(plan).variant === '02');
-    if (free === undefined || typeof reading.value === 'string' || price.toLowerCase() === 'not covered')
-      continue;
-    added = typeInto(added, plans, { field, objectIds: [free.objectId] }, '$0');
-  }
-  return added;
+/** Removes a service or a rating area, with what was typed for it. */
+export function removeRow({ edits, typos }: Draft, plans: readonly Plan[], cell: Cell): Draft {
+  const isOther = ({ key }: Field, objectId = '') =>
+    !cell.objectIds.includes(objectId) || !`${key}/`.startsWith(`${cell.field.key}/`);
+  const left = {
+    edits: edits.filter(({ field, objectId }) => isOther(field, objectId)),
+    typos: typos.filter(({ field, objectIds }) => isOther(field, objectIds[0])),
+  };
+  return setCell(left, plans, cell, undefined);
 }

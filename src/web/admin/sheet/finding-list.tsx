@@ -1,19 +1,13 @@
 import { count } from '../../../lib/count.ts';
 import type { Editor } from './editor.ts';
-import type { Cell } from './edits.ts';
-import { findAbout, groupFindings, listRemedies } from './findings.ts';
+import { nameCell } from './edits.ts';
+import { groupFindings, listCellsOf, listRemedies } from './findings.ts';
 
 const maxShown = 8;
 const sentenceEnd = /(?<=\.) /;
 
-export function FindingList({
-  editor,
-  onShow,
-}: {
-  readonly editor: Editor;
-  readonly onShow: (cell: Cell) => void;
-}) {
-  const { findings, draft, plans, cells, change } = editor;
+export function FindingList({ editor }: { readonly editor: Editor }) {
+  const { findings, draft, plans, cells, change, show } = editor;
   const items = groupFindings(findings, draft, plans);
   return (
     <section class={findings.length > 0 ? 'card side note' : 'card side'} aria-label="Checks">
@@ -27,7 +21,7 @@ export function FindingList({
         {items.slice(0, maxShown).map(([finding, ...more]) => {
           if (finding === undefined) return null;
           const remedies = listRemedies(finding, draft, plans, cells);
-          const cell = cells.find((each) => findAbout([finding], each, plans).length > 0);
+          const [cell] = listCellsOf(finding, cells, plans);
           const [first, ...rest] = finding.text.split(sentenceEnd);
           return (
             <li key={`${finding.service} ${finding.text}`}>
@@ -41,15 +35,15 @@ export function FindingList({
                     class="link"
                     onClick={() => {
                       change(() => remedy.draft);
-                      if (cell) onShow(cell);
+                      if (cell) show(cell);
                     }}
                   >
                     {remedy.label}
                   </button>
                 ))}
                 {cell && remedies.length === 0 && (
-                  <button type="button" class="link" onClick={() => onShow(cell)}>
-                    Go to {cell.field.name}
+                  <button type="button" class="link" onClick={() => show(cell)}>
+                    Go to {nameCell(cell)}
                   </button>
                 )}
               </span>

@@ -1,18 +1,20 @@
 /** Links the findings of the checks to cells, and to suggested fixes. */
 import { groupBy } from '../../../lib/group-by.ts';
-import type { Finding } from '../../../plan/checks/check-plan.ts';
+import type { EditFinding } from '../../../plan/checks/finding.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { toCommonId } from './cost-fields.ts';
-import { type Cell, type Draft, isIn, putBack, setCell } from './edits.ts';
+import { type Cell, type Draft, findEditOf, putBack, setCell } from './edits.ts';
 import { type Field, showValue } from './field.ts';
 import { isRateField } from './rate-fields.ts';
 
 export function isAboutField(
-  { limit, service, ratingArea }: Finding,
+  { limit, service, ratingArea, validFrom, property }: EditFinding,
   field: Field,
   plans: readonly Plan[],
 ): boolean {
-  if (isRateField(field)) return field.premium.ratingArea === ratingArea;
+  if (isRateField(field))
+    return field.premium.ratingArea === ratingArea && field.premium.validFrom === validFrom;
+  if (property !== undefined) return field.key === `/${property}`;
   if (service === undefined) return field.key === `/planCostShares/${limit}`;
   return plans
     .map((plan) => toCommonId(plan, service))
@@ -21,22 +23,35 @@ export function isAboutField(
     );
 }
 
-export const findAbout = (findings: readonly Finding[], { field, objectIds }: Cell, plans: readonly Plan[]) =>
+export const findAbout = (
+  findings: readonly EditFinding[],
+  { field, objectIds, slot }: Cell,
+  plans: readonly Plan[],
+) =>
   findings.filter(
-    (each) => each.objectIds.some((id) => objectIds.includes(id)) && isAboutField(each, field, plans),
+    (each) =>
+      (slot === undefined || slot.key === each.rate) &&
+      each.objectIds.some((id) => objectIds.includes(id)) &&
+      isAboutField(each, field, plans),
   );
+
+/** Returns the cells that a finding is about. One about a single rate leads to that rate. */
+export const listCellsOf = (finding: EditFinding, cells: readonly Cell[], plans: readonly Plan[]): Cell[] =>
+  cells
+    .filter((cell) => findAbout([finding], cell, plans).length > 0)
+    .map((cell) => ({ ...cell, slot: cell.field.slots?.find(({ key }) => key === finding.rate) }));
 
 /** One typo breaks several rules, so the findings about an edited cell are one item. Those come first. */
 export function groupFindings(
-  findings: readonly Finding[],
+  findings: readonly EditFinding[],
   { edits }: Draft,
   plans: readonly Plan[],
-): Finding[][] {
-  const findEdit = (finding: Finding) =>
+): EditFinding[][] {
+  const findEdit = (finding: EditFinding) =>
     edits.find(
       ({ field, objectId }) => findAbout([finding], { field, objectIds: [objectId] }, plans).length > 0,
     );
-  const toKey = (finding: Finding) => {
+  const toKey = (finding: EditFinding) => {
     const edit = findEdit(finding);
     return edit === undefined ? finding : `${edit.field.key} ${edit.cellIds}`;
   };
@@ -52,13 +67,13 @@ export interface Remedy {
 
 /** Returns none unless the finding is about an edited cell. */
 export function listRemedies(
-  finding: Finding,
+  finding: EditFinding,
   draft: Draft,
   plans: readonly Plan[],
   cells: readonly Cell[],
 ): Remedy[] {
-  const about = cells.filter((cell) => findAbout([finding], cell, plans).length > 0);
-  const findEdit = (cell: Cell) => draft.edits.find((edit) => isIn(cell, edit));
+  const about = listCellsOf(finding, cells, plans);
+  const findEdit = (cell: Cell) => findEditOf(draft, cell);
   const edited = about.filter(findEdit);
   const [edit] = edited.map(findEdit);
   if (edit === undefined) return [];

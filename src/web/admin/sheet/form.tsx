@@ -49,6 +49,7 @@ export function TextField(props: {
   readonly defaultValue?: string;
   readonly placeholder?: string;
   readonly list?: string;
+  readonly onInput?: (event: { readonly currentTarget: HTMLInputElement }) => void;
 }) {
   const { label, ...input } = props;
   return (

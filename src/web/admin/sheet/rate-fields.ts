@@ -1,30 +1,29 @@
-/** The rows of rates: one for each rating area and period. All its rates scale together. */
-import { toMoney } from '../../../plan/care/cost-sharing.ts';
+/** The rows of rates: one for each rating area and period. Typing into a row scales all its rates. */
+
 import { readKey } from '../../../plan/document/difference.ts';
 import { present } from '../../../plan/document/make.ts';
+import { listCounties } from '../../../plan/document/stated-rates.ts';
 import { fromCents, takeShare, toCents } from '../../../plan/money.ts';
-import { ageBands, listBandRates } from '../../../plan/rating/premium.ts';
 import type { Plan, Premium } from '../../../plan/types.ts';
 import { readDollars } from './cost-fields.ts';
 import { type Field, type Reading, uniqueFields } from './field.ts';
+import { type AreaRates, findRate, rateSlots, showRate } from './rate-slots.ts';
 
-export type AreaRates = Pick<Premium, 'prices' | 'tobaccoPrices' | 'familyPrices' | 'unknownAges'>;
+export type Places = Pick<Premium, 'counties' | 'zipCodes'>;
 
 export interface RateField extends Field<AreaRates> {
+  /** The area without its rates. */
   readonly premium: Premium;
-}
-
-/** Returns undefined if the rate is unknown, or the plan is not sold at this age. */
-export function findRate({ prices, unknownAges }: AreaRates, age: number): number | undefined {
-  const rate = listBandRates(prices, unknownAges)[ageBands.indexOf(age)];
-  return typeof rate === 'number' ? rate : undefined;
+  readonly places: Field<Places>;
+  /** The key that one more table for this area and period would have. */
+  readonly nextKey: string;
 }
 
 /** The rate that people type: that of one adult with family tiers, else at 21, or else at the youngest age. */
 export const findBaseRate = (rates: AreaRates): number | undefined =>
   rates.familyPrices?.adult ?? findRate(rates, 21) ?? Object.values(rates.prices ?? {})[0];
 
-function scale(rates: AreaRates, factor: number): AreaRates {
+export function scale(rates: AreaRates, factor: number): AreaRates {
   const each = (prices: Readonly<Record<string, number>> | undefined) =>
     prices &&
     Object.fromEntries(
@@ -48,13 +47,15 @@ export function readFactor(text: string): number | undefined {
   return factor > 0 ? factor : undefined;
 }
 
-function parseRates(text: string, stored: AreaRates | undefined): Reading<AreaRates> {
-  const base = stored && findBaseRate(stored);
-  if (stored === undefined || !base)
-    return { error: 'There is no rate to scale. Import the rates under Files.' };
+function parseRates(text: string, shown: AreaRates | undefined, stored?: AreaRates): Reading<AreaRates> {
+  // A second percentage replaces the first, but corrections of single rates are kept.
+  const rates = shown && stored && describeScaling(stored, shown) ? stored : shown;
+  const base = rates && findBaseRate(rates);
+  if (rates === undefined || !base)
+    return { error: 'There is no rate to scale. Enter the single rates first.' };
   const factor = readFactor(text) ?? (readDollars(text) ?? 0) / base;
   return toCents(base * factor) > 0
-    ? { value: scale(stored, factor) }
+    ? { value: scale(rates, factor) }
     : { error: 'Enter a rate, such as $412.50, or a change, such as -5% or +2.5%.' };
 }
 
@@ -70,37 +71,76 @@ export function describeScaling(from: AreaRates, to: AreaRates): string | undefi
   return `${factor < 1 ? '−' : '+'}${Number(percent < 0.1 ? percent.toPrecision(1) : percent.toFixed(1))}%`;
 }
 
-function toRateField(premium: Premium, index: number, all: readonly Premium[]): RateField {
+const toKey = ({ ratingArea, validFrom }: Premium) => readKey(present({ ratingArea, validFrom }), true);
+
+function split({ prices, tobaccoPrices, familyPrices, unknownAges, unknownTobaccoAges, ...area }: Premium) {
+  return { area, rates: present({ prices, tobaccoPrices, familyPrices, unknownAges, unknownTobaccoAges }) };
+}
+
+const nameTable = (position: number) => (position === 0 ? '' : `, table ${position + 1}`);
+
+/** @param position an area can have several tables for one period, each for other counties */
+export function toRateField(premium: Premium, position: number): RateField {
   const { ratingArea, validFrom } = premium;
-  const toKey = (each: Premium) =>
-    readKey(present({ ratingArea: each.ratingArea, validFrom: each.validFrom }), true);
-  const isIt = (each: Premium) => toKey(each) === toKey(premium);
-  // An area can have several tables for one period, each for other counties.
-  const position = all.slice(0, index).filter(isIt).length;
-  const find = (premiums: readonly Premium[] = []) => premiums.filter(isIt)[position];
-  const table = position === 0 ? '' : `, table ${position + 1}`;
-  return {
-    key: `/premiums/${toKey(premium)}${table}`,
-    name: `${ratingArea === 0 ? 'Statewide rate' : `Rating area ${ratingArea}`}${validFrom ? ` from ${validFrom}` : ''}${table}`,
-    premium,
+  const origin = { kind: 'rates', premium, position } as const;
+  const key = `/premiums/${toKey(premium)}${nameTable(position)}`;
+  const name = `${ratingArea === 0 ? 'Statewide rate' : `Rating area ${ratingArea}`}${validFrom ? ` from ${validFrom}` : ''}${nameTable(position)}`;
+  const find = ({ premiums = [] }: Plan) =>
+    premiums.filter((each) => each.ratingArea === ratingArea && each.validFrom === validFrom)[position];
+  const replace = (plan: Plan, ...tables: Premium[]): Plan => {
+    const { premiums = [] } = plan;
+    const found = find(plan);
+    return {
+      ...plan,
+      premiums: premiums.toSpliced(found ? premiums.indexOf(found) : premiums.length, 1, ...tables),
+    };
+  };
+  const places: Field<Places> = {
+    key: `${key}/counties`,
+    name: `${name}, counties`,
+    origin,
     read(plan) {
-      const found = find(plan.premiums);
-      const { prices, tobaccoPrices, familyPrices, unknownAges } = found ?? {};
-      return found && present({ prices, tobaccoPrices, familyPrices, unknownAges });
+      const found = find(plan);
+      return found && present({ counties: found.counties, zipCodes: found.zipCodes });
     },
-    write(plan, rates) {
-      const { premiums = [] } = plan;
-      const found = find(premiums);
-      if (found === undefined || rates === undefined) return plan;
-      const { prices, tobaccoPrices, familyPrices, unknownAges, ...place } = found;
-      return { ...plan, premiums: premiums.with(premiums.indexOf(found), { ...place, ...rates }) };
+    write(plan, value) {
+      const found = find(plan);
+      if (found === undefined) return plan;
+      const { counties, zipCodes, ...others } = found;
+      return replace(plan, { ...others, ...value });
     },
-    show: (rates) => toMoney(findBaseRate(rates)).replace(/^\$[\d,]+$/, '$&.00'),
+    show: (value) => listCounties(value).join(', '),
+    parse: () => ({ error: 'Select Counties to change these.' }),
+  };
+  return {
+    key,
+    nextKey: `/premiums/${toKey(premium)}${nameTable(position + 1)}`,
+    name,
+    origin,
+    premium,
+    places,
+    slots: rateSlots,
+    read(plan) {
+      const found = find(plan);
+      return found && split(found).rates;
+    },
+    write: (plan, rates) =>
+      rates ? replace(plan, { ...split(find(plan) ?? premium).area, ...rates }) : replace(plan),
+    show: (rates) => showRate(findBaseRate(rates)),
     parse: parseRates,
   };
 }
 
+function listOwnFields({ premiums = [] }: Plan): RateField[] {
+  const counts = new Map<string, number>();
+  return premiums.map((premium) => {
+    const position = counts.get(toKey(premium)) ?? 0;
+    counts.set(toKey(premium), position + 1);
+    return toRateField(split(premium).area, position);
+  });
+}
+
 export const listRateFields = (plans: readonly Plan[]): RateField[] =>
-  uniqueFields(plans.flatMap(({ premiums = [] }) => premiums.map(toRateField)));
+  uniqueFields(plans.flatMap(listOwnFields));
 
 export const isRateField = (field: Field): field is RateField => 'premium' in field;

@@ -1,15 +1,21 @@
 import { useId, useRef, useState } from 'preact/hooks';
 import { count } from '../../../lib/count.ts';
+import { listCounties } from '../../../plan/document/stated-rates.ts';
 import { findKind } from '../../../plan/kind.ts';
 import type { Plan, Premium } from '../../../plan/types.ts';
 import { toQuery } from '../../address/query.ts';
 import { toHref } from '../../navigation/location.ts';
 import { Field } from '../../ui/field.tsx';
-import { Link, toPremium } from '../../ui/parts.tsx';
+import { toPremium } from '../../ui/parts.tsx';
+import { openSheet, Sheet } from '../../ui/sheet.tsx';
+import { AgeTable } from './age-table.tsx';
+import { NewAreaForm } from './area-forms.tsx';
 import { CellInput } from './cell.tsx';
 import { type Editor, toCell } from './editor.ts';
 import { applyEdits, typeInto } from './edits.ts';
-import { type AreaRates, describeScaling, findRate, readFactor } from './rate-fields.ts';
+import { isSame } from './field.ts';
+import { describeScaling, readFactor } from './rate-fields.ts';
+import { type AreaRates, ageRows, findRate, tierSlots } from './rate-slots.ts';
 
 type Group = Editor['rateGroups'][number];
 type Sample = readonly [title: string, read: (rates: AreaRates) => number | undefined];
@@ -26,7 +32,10 @@ const byTier: readonly Sample[] = [
 ];
 
 export function RateTables({ editor }: { readonly editor: Editor }) {
-  const { rateGroups } = editor;
+  const {
+    rateGroups,
+    edited: [plan],
+  } = editor;
   return (
     <>
       {rateGroups.map((group) =>
@@ -34,11 +43,21 @@ export function RateTables({ editor }: { readonly editor: Editor }) {
           <RateTable key={group.column.title} editor={editor} group={group} />
         ) : (
           <p key={group.column.title} class="foot">
-            {rateGroups.length > 1 ? `${group.column.title}: no rates.` : 'This plan has no rates.'} Import
-            them under <Link to={{ view: 'files', list: 'all', plan: '' }}>Files</Link>.
+            {rateGroups.length > 1 ? `${group.column.title}: no rates.` : 'This plan has no rates.'}
           </p>
         ),
       )}
+      {!editor.isReadOnly && plan && (
+        <div class="foot">
+          <button type="button" class="link" onClick={() => openSheet('add-area')}>
+            Add a rating area
+          </button>
+          <Sheet id="add-area" label="Add a rating area" done="Cancel">
+            <NewAreaForm editor={editor} plan={plan} />
+          </Sheet>
+        </div>
+      )}
+      <AgeTable editor={editor} />
     </>
   );
 }
@@ -68,7 +87,7 @@ function RateTable({
 }) {
   const { plans, change } = editor;
   const edited = applyEdits(column.plan, editor.draft.edits);
-  const hasTiers = fields.some(({ premium }) => premium.familyPrices !== undefined);
+  const hasTiers = fields.some((field) => field.read(edited)?.familyPrices !== undefined);
   const [samples, base] = hasTiers ? [byTier, 'One adult'] : [byAge, 'Age 21'];
   const [typed, setTyped] = useState('');
   const id = useId();
@@ -78,7 +97,8 @@ function RateTable({
   const atFocus = useRef(editor.draft);
   const changeAll = (text: string) => {
     setTyped(text);
-    const cells = readFactor(text.trim()) ? fields.map((field) => toCell(field, column)) : [];
+    const kept = fields.filter((field) => field.read(edited) !== undefined);
+    const cells = readFactor(text.trim()) ? kept.map((field) => toCell(field, column)) : [];
     change(() => cells.reduce((next, cell) => typeInto(next, plans, cell, text), atFocus.current));
   };
   return (
@@ -114,7 +134,9 @@ function RateTable({
           <thead>
             <tr>
               <th scope="col">Rating area</th>
-              <th scope="col">{base}</th>
+              <th scope="col">
+                {base} <small>Scales all rates</small>
+              </th>
               {samples.map(([title]) => (
                 <th key={title} scope="col">
                   {title}
@@ -128,16 +150,26 @@ function RateTable({
           <tbody>
             {fields.map((field) => {
               const [before = {}, after = {}] = [field.read(column.plan), field.read(edited)];
-              const { counties = [], zipCodes = {} } = field.premium;
-              const countyCount = new Set([...counties, ...Object.keys(zipCodes)]).size;
+              const places = field.places.read(edited);
+              const counties = places
+                ? count(new Set(listCounties(places)).size, 'county', 'counties')
+                : 'removed';
+              const scaling = describeScaling(before, after);
+              const first = after.familyPrices ? tierSlots[0] : ageRows[0]?.regular;
               return (
                 <tr key={field.key}>
                   <th scope="row">
-                    {field.name}{' '}
+                    <button
+                      type="button"
+                      class="link area"
+                      tabIndex={-1}
+                      onClick={() => editor.show({ ...toCell(field, column), slot: first })}
+                    >
+                      {field.name}
+                    </button>{' '}
                     <small>
-                      {[count(countyCount, 'county', 'counties'), describeScaling(before, after)]
-                        .filter(Boolean)
-                        .join(' · ')}
+                      {isSame(places, field.places.read(column.plan)) ? counties : <b>{counties}</b>}
+                      {places && scaling && ` · ${scaling}`}
                     </small>
                   </th>
                   <td>

@@ -1,20 +1,45 @@
 import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { count } from '../../../lib/count.ts';
 import { groupBy } from '../../../lib/group-by.ts';
 import { mayMoveBenchmark } from '../../../plan/checks/credit-effect.ts';
 import { listVariants } from './columns.ts';
-import { useCreditEffect } from './credits.ts';
+import { type Conflict, settle } from './conflicts.ts';
+import { confirmCredits, useCreditEffect } from './credits.ts';
 import type { Editor } from './editor.ts';
-import { type Conflict, emptyDraft, isDirty, settle } from './edits.ts';
-import { showValue } from './field.ts';
+import { emptyDraft, isDirty, nameCell } from './edits.ts';
+import { readSlot, showValue } from './field.ts';
 import { isRateField } from './rate-fields.ts';
+import type { TabStorage } from './tab-storage.ts';
 import type { Writes } from './use-writes.tsx';
 import type { Transaction } from './writes.ts';
+
+/** Returns a reference for the form that Ctrl+S or Command+S submits. */
+function useSaveKey() {
+  const form = useRef<HTMLFormElement>(null);
+  useLayoutEffect(() => {
+    const onKey = (event: KeyboardEvent) => {
+      if (
+        !(event.ctrlKey || event.metaKey) ||
+        event.altKey ||
+        event.shiftKey ||
+        event.key.toLowerCase() !== 's'
+      )
+        return;
+      event.preventDefault();
+      if (document.querySelector('dialog[open]') === null) form.current?.requestSubmit();
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, []);
+  return form;
+}
 
 /** Stays in view while there are edits, or a result to show. */
 export function SaveBar(props: {
   readonly editor: Editor;
   readonly writes: Writes;
+  readonly reason: TabStorage;
   readonly prepare: (reason: string) => Promise<Transaction | undefined>;
   /** The result of the last write. */
   readonly children: ComponentChildren;
@@ -27,7 +52,13 @@ export function SaveBar(props: {
   const effect = useCreditEffect(changes);
   const showsEffect = edits.some(({ field }) => isRateField(field)) || changes.some(mayMoveBenchmark);
   const maySave = !isLocked && typos.length + conflicts.length === 0;
-  const save = (reason: string) => writes.run('Saved', () => props.prepare(reason));
+  const form = useSaveKey();
+  const save = (reason: string) =>
+    writes.run('Saved', async () => {
+      // The keyboard can be quicker than the effect on credits.
+      const isInformed = effect !== undefined || (await confirmCredits('Save these changes?', changes));
+      return isInformed ? props.prepare(reason) : undefined;
+    });
   const discard = () => change(() => emptyDraft);
   if (!isDirty(draft) && !isBusy && writes.report === undefined) return null;
   const variantCount = new Set(edits.map(({ objectId }) => objectId)).size;
@@ -51,10 +82,11 @@ export function SaveBar(props: {
       )}
       {isDirty(draft) && (
         <form
+          ref={form}
           class="row"
           onSubmit={(event) => {
             event.preventDefault();
-            void save(`${new FormData(event.currentTarget).get('reason')}`.trim());
+            if (maySave) void save(`${new FormData(event.currentTarget).get('reason')}`.trim());
           }}
         >
           <p>
@@ -63,11 +95,13 @@ export function SaveBar(props: {
               {editor.plans.length > 1 && ` in ${count(variantCount, 'variant')}`}
             </b>
             <small>
-              {typos[0] ? `Correct “${typos[0].field.name}” first.` : 'Quotes use them as soon as you save.'}
+              {typos[0] ? `Correct “${nameCell(typos[0])}” first.` : 'Quotes use them as soon as you save.'}
             </small>
           </p>
           <input
             name="reason"
+            defaultValue={props.reason.read()}
+            onInput={({ currentTarget }) => props.reason.write(currentTarget.value)}
             aria-label="Reason"
             maxLength={500}
             autocomplete="off"
@@ -76,7 +110,13 @@ export function SaveBar(props: {
           <button type="button" disabled={isLocked} onClick={discard}>
             Discard
           </button>
-          <button type="submit" class="go" disabled={!maySave || effect === undefined}>
+          <button
+            type="submit"
+            aria-keyshortcuts="Control+S Meta+S"
+            title="Ctrl+S"
+            class="go"
+            disabled={!maySave || effect === undefined}
+          >
             {isBusy ? 'Saving…' : findings.length > 0 ? 'Save anyway' : 'Save'}
           </button>
         </form>
@@ -95,15 +135,19 @@ function Conflicts(props: {
       {cells.map(([key, own]) => {
         const [first] = own;
         if (first === undefined) return null;
-        const { field, from, theirs, to } = first;
+        const format = first.slot ?? first.field;
+        const [from, theirs, to] = [first.from, first.theirs, first.to].map((each) =>
+          readSlot(first.slot, each),
+        );
         const variants = listVariants(own.map(({ objectId }) => objectId));
         return (
           <div key={key} class="row report failed">
             <p role="alert">
-              Someone else {theirs === undefined ? 'removed' : 'changed'} <b>{field.name}</b>
+              Someone else {theirs === undefined ? 'removed' : 'changed'} <b>{nameCell(first)}</b>
               {variants && ` (${variants})`}
-              {theirs !== undefined && theirs !== from && ` to ${field.show(theirs)}`} while you were editing.
-              Yours is {showValue(field, to)}. Nothing is saved yet.
+              {theirs !== undefined && theirs !== from && ` to ${format.show(theirs)}`} while you were
+              editing. Yours is {showValue(format, to)}. Nothing is saved yet.
+              {first.slot && ' Your choice applies to all your changes in this area.'}
             </p>
             <button type="button" onClick={() => props.onSettle(own, false)}>
               Keep theirs

@@ -38,12 +38,14 @@ export const silver = Object.entries(copays)
   )
   .toSorted((a, b) => a.objectId.localeCompare(b.objectId));
 
-/** A cost's cell is that of the first column. Any other is that of all variants. */
-export function findCell(plans, name: string) {
+/** A cost's cell is that of the first column. Any other is that of all variants. A slot's name follows a slash. */
+export function findCell(plans, path: string) {
+  const [name, slotName] = path.split(' / ');
   const field = listFields(plans).find((each) => each.name === name);
   const isCost = /^\/(benefits|planCostShares|linked)/.test(field.key);
   return {
     field,
+    slot: field.slots?.find((each) => each.name === slotName),
     objectIds: isCost ? listColumns(plans)[0].objectIds : plans.map(({ objectId }) => objectId),
   };
 }

@@ -18,3 +18,5 @@ export function openTabStorage(name: string) {
     },
   };
 }
+
+export type TabStorage = ReturnType<typeof openTabStorage>;

@@ -1,11 +1,19 @@
 import { CostTable } from './cost-table.tsx';
 import { DetailTable } from './detail-table.tsx';
 import type { Editor } from './editor.ts';
+import type { Field } from './field.ts';
 import { RateTables } from './rate-tables.tsx';
 
 const tabs = { 'Cost sharing': CostTable, Rates: RateTables, 'Name and documents': DetailTable };
 
 export type Tab = keyof typeof tabs;
+
+export function findTab({ key }: Field): Tab {
+  if (key.startsWith('/premiums/')) return 'Rates';
+  return /^\/(?:planCostShares|benefits|linkedPlanServices)\//.test(key)
+    ? 'Cost sharing'
+    : 'Name and documents';
+}
 
 export function Tabs(props: {
   readonly editor: Editor;

@@ -1,22 +1,28 @@
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { navigate, toHref } from '../../navigation/location.ts';
+import { readToken } from '../../session.ts';
+import { readDraft, writeDraft } from './draft-text.ts';
 import { type Draft, emptyDraft, isDirty } from './edits.ts';
+import { openTabStorage } from './tab-storage.ts';
 
 const mayLeave = () => confirm('Leave this plan? Your changes are not saved.');
 
-/**
- * The Back button cannot be canceled, so a user who chooses to stay is sent to the plan again. This holds their draft
- * meanwhile.
- */
-const waiting = new Map<string, Draft>();
-
-/** Keeps a plan's edits, and asks before a link, Back, a reload or closing the tab would lose them. */
-export function useDraft(objectId: string) {
-  const [draft, setDraft] = useState(waiting.get(objectId) ?? emptyDraft);
+/** Keeps a plan's edits and their reason in the tab, and asks before a link, Back or closing the tab would lose them. */
+export function useDraft(name: string) {
+  const kept = useMemo(() => openTabStorage(`draft ${name}`), [name]);
+  const reason = useMemo(() => openTabStorage(`reason ${name}`), [name]);
+  const [draft, setShown] = useState(() => readDraft(kept.read() ?? '') ?? emptyDraft);
   const atStake = useRef(draft);
-  atStake.current = draft;
+  const setDraft = (update: (last: Draft) => Draft) => {
+    const next = update(atStake.current);
+    atStake.current = next;
+    kept.write(isDirty(next) ? writeDraft(next) : undefined);
+    if (!isDirty(next)) reason.write(undefined);
+    setShown(next);
+  };
   useLayoutEffect(() => {
-    waiting.clear();
+    // After a token has expired, the page reloads itself to sign in, and the draft waits.
+    const isAtRisk = () => isDirty(atStake.current) && (readToken() !== null || kept.read() === undefined);
     const href = toHref({});
     const ended = new AbortController();
     // Before the page's own navigation sees the click.
@@ -24,20 +30,21 @@ export function useDraft(objectId: string) {
     const onClick = (event: MouseEvent) => {
       const isLink = event.target instanceof Element && event.target.closest('a[href^="#"]') !== null;
       if (!isDirty(atStake.current) || !isLink || event.ctrlKey || event.metaKey || event.shiftKey) return;
-      if (mayLeave()) atStake.current = emptyDraft;
+      if (mayLeave()) setDraft(() => emptyDraft);
       else {
         event.preventDefault();
         event.stopPropagation();
       }
     };
     addEventListener('click', onClick, options);
-    addEventListener('beforeunload', (event) => isDirty(atStake.current) && event.preventDefault(), options);
+    addEventListener('beforeunload', (event) => isAtRisk() && event.preventDefault(), options);
     return () => {
       ended.abort();
-      if (!isDirty(atStake.current) || mayLeave()) return;
-      waiting.set(objectId, atStake.current);
-      setTimeout(() => navigate(href));
+      if (!isAtRisk()) return;
+      // The Back button cannot be canceled, so a user who chooses to stay is sent to the plan again.
+      if (mayLeave()) setDraft(() => emptyDraft);
+      else setTimeout(() => navigate(href));
     };
   }, []);
-  return [draft, setDraft] as const;
+  return { draft, setDraft, reason };
 }

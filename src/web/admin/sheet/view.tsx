@@ -16,12 +16,11 @@ import { type Cell, emptyDraft, isDirty } from './edits.ts';
 import { FindingList } from './finding-list.tsx';
 import { History } from './history.tsx';
 import { BackToPlans, PlanBand } from './plan-band.tsx';
-import { isRateField } from './rate-fields.ts';
 import { SaveBar } from './save-bar.tsx';
 import type { Written } from './saves.ts';
 import styles from './sheet.css' with { type: 'text' };
 import { readLastYear, readVariants } from './store.ts';
-import { type Tab, Tabs } from './tabs.tsx';
+import { findTab, type Tab, Tabs } from './tabs.tsx';
 import { useDraft } from './use-draft.ts';
 import { useWrites, WriteReport } from './use-writes.tsx';
 import type { Stored } from './writes.ts';
@@ -88,11 +87,17 @@ function useVariants(objectId: string, opened: readonly Stored[]) {
 const findNewest = (items: readonly (Stored | Written)[]) =>
   Math.max(0, ...items.map(({ revision }) => revision));
 
+interface Place {
+  readonly tab: Tab;
+  readonly cell?: Cell;
+  readonly takesFocus?: boolean;
+}
+
 function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly opened: readonly Stored[] }) {
   const { plans, lastRead, error, read, reload } = useVariants(objectId, opened);
   // Any variant's ID opens the same sheet.
   const name = opened.every(({ plan }) => isVariant(plan)) ? withoutVariant(objectId) : objectId;
-  const [draft, setDraft] = useDraft(name);
+  const { draft, setDraft, reason } = useDraft(name);
   const [lastWritten, setLastWritten] = useState(0);
   const writes = useWrites(name, async (verb, written) => {
     await reload();
@@ -108,11 +113,17 @@ function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly o
     async () => (showsLastYear ? readLastYear(objectId) : undefined),
     `${showsLastYear}`,
   );
+  const [place, setPlace] = useState<Place>({ tab: 'Cost sharing' });
+  useLayoutEffect(() => {
+    if (place.cell && place.takesFocus) document.getElementById(toCellId(place.cell))?.focus();
+  }, [place]);
   const mayWrite = mayHave('plans:write');
   const layout = useMemo(() => layOut(plans), [plans]);
   const editor: Editor = {
     ...useMemo(() => evaluate(layout, draft), [layout, draft]),
     lastYear: lastYear.value ?? [],
+    shownCell: place.cell,
+    show: (cell, takesFocus = true) => setPlace({ tab: findTab(cell.field), cell, takesFocus }),
     isReadOnly: !mayWrite || writes.isLocked,
     change(update) {
       if (writes.isLocked) return;
@@ -121,8 +132,6 @@ function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly o
     },
   };
 
-  const [place, setPlace] = useState<{ readonly tab: Tab; readonly cell?: Cell }>({ tab: 'Cost sharing' });
-  useLayoutEffect(() => place.cell && document.getElementById(toCellId(place.cell))?.focus(), [place]);
   return (
     <>
       <PlanBand
@@ -150,12 +159,7 @@ function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly o
           )}
         </div>
         <div>
-          {plans.length > 0 && (
-            <FindingList
-              editor={editor}
-              onShow={(cell) => setPlace({ tab: isRateField(cell.field) ? 'Rates' : 'Cost sharing', cell })}
-            />
-          )}
+          {plans.length > 0 && <FindingList editor={editor} />}
           <History
             objectId={objectId}
             plans={plans}
@@ -165,9 +169,10 @@ function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly o
         </div>
       </div>
       <SaveBar
+        reason={reason}
         editor={editor}
         writes={writes}
-        prepare={async (reason) => prepareSave(await read(), draft.edits, reason)}
+        prepare={async (text) => prepareSave(await read(), draft.edits, text)}
       >
         <WriteReport writes={writes} onUndo={undo} onDismiss={reload} />
       </SaveBar>

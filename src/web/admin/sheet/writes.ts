@@ -6,7 +6,8 @@ import type { Plan } from '../../../plan/types.ts';
 import type { components } from '../../../routes/generated/types.ts';
 import { ProblemError } from '../../problem.ts';
 import { nameVariant } from './columns.ts';
-import { applyEdits, type Edit, findConflicts } from './edits.ts';
+import { findConflicts } from './conflicts.ts';
+import { applyEdits, type Edit } from './edits.ts';
 
 export type Write = components['schemas']['TransactionWrite'];
 

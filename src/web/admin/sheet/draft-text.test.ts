@@ -1,0 +1,33 @@
+import { expect, test } from 'bun:test';
+import { readDraft, writeDraft } from './draft-text.ts';
+import { findTypo, removeRow, setCell } from './edits.ts';
+import { addArea } from './new-area.ts';
+import { addService } from './new-service.ts';
+import { apply, findCell, silver, type } from './sheet.fixture.ts';
+
+test('every kind of edit and a typo come back from a text', () => {
+  const area = findCell(silver, 'Rating area 1');
+  let draft = type(silver, {
+    'Out-of-pocket maximum': '',
+    Name: 'New',
+    'SBC link': 'https://example.com/sbc',
+    'Rating area 1 / Age 40': '500',
+    'Rating area 1 / Age 41': 'x',
+  });
+  draft = addService(draft, silver, { name: 'Yoga', price: '$5' });
+  draft = addService(draft, silver, {
+    name: 'Flu shot',
+    price: '5',
+    linked: { deductible: '1', objectId: '' },
+  });
+  draft = addArea(draft, silver, { ratingArea: 3, counties: ['48005'] }, { prices: { 0: 300 } });
+  draft = setCell(draft, silver, { ...area, field: area.field.places }, { counties: ['48007'] });
+  draft = removeRow(draft, silver, findCell(silver, 'Acupuncture'));
+  const read = readDraft(writeDraft(draft));
+  expect(apply(silver, read)).toEqual(apply(silver, draft));
+  expect(findTypo(read, findCell(silver, 'Rating area 1 / Age 41')).text).toBe('x');
+});
+
+test('a draft with an unknown row is not read in part', () => {
+  expect(readDraft('{"edits":[{"field":{"key":"/other"}}],"typos":[]}')).toBeUndefined();
+});

@@ -1,0 +1,31 @@
+/** Finds a text box's neighbors in its table, for the keys and pasting. */
+import type { Cell } from './edits.ts';
+
+export const cellsByInput = new WeakMap<Element, Cell>();
+
+function locate(input: HTMLInputElement) {
+  const rows = [...(input.closest('tbody')?.rows ?? [])]
+    .map((each) => [...each.querySelectorAll('input')])
+    .filter((inputs) => inputs.length > 0);
+  const row = rows.findIndex((inputs) => inputs.includes(input));
+  return { rows, row, column: rows[row]?.indexOf(input) ?? 0 };
+}
+
+/** Returns the cells from this one to the right and down. */
+export function listCellsFrom(input: HTMLInputElement): Cell[][] {
+  const { rows, row, column } = locate(input);
+  return rows
+    .slice(row)
+    .map((inputs) => inputs.slice(column).flatMap((each) => cellsByInput.get(each) ?? []));
+}
+
+/** Moves up or down a column, as in a spreadsheet. Tab skips a row's Remove button, so the left arrow leads to it. */
+export function moveFocus(event: KeyboardEvent, input: HTMLInputElement): void {
+  const { rows, row, column } = locate(input);
+  const step = { ArrowDown: 1, ArrowUp: -1, Enter: event.shiftKey ? -1 : 1 }[event.key];
+  if (step !== undefined) {
+    event.preventDefault();
+    rows[row + step]?.[column]?.focus();
+  } else if (event.key === 'ArrowLeft' && !event.repeat && column === 0 && input.selectionEnd === 0)
+    input.closest('tr')?.querySelector('button')?.focus();
+}
