@@ -5,7 +5,7 @@ import { checkAgainst, type DeclaredPlans } from '../rating/declaration.ts';
 import { withoutMixing } from '../rating/fictional.ts';
 import { hasTiers, type Market } from '../rating/market.ts';
 import { listMarketMoves, listNewlyOptional, type MarketMove } from '../rating/market-moves.ts';
-import { ageBands, type Place } from '../rating/premium.ts';
+import { ageBands, type Place, variesWithin } from '../rating/premium.ts';
 import { toPlanCard, toRateCard } from '../rating/rate-card.ts';
 import { findBenchmark, type NoBenchmark } from '../subsidy/benchmark.ts';
 import type { Plan } from '../types.ts';
@@ -47,10 +47,22 @@ export function findBenchmarkMoves(stored: StoredMarket, changes: readonly PlanC
   const listPlans = (side: keyof PlanChange) => [...others, ...own.flatMap((change) => change[side] ?? [])];
   const before = openCounties({ ...stored, plans: listPlans('before') });
   const after = openCounties({ ...stored, plans: listPlans('after'), declared: declare(stored, own) });
-  return [...new Set(changed.flatMap(listSoldCounties))].flatMap((county) =>
-    compareCounty(before(county), after(county)),
+  const pairs = [...new Set(changed.flatMap(listSoldCounties))].map(
+    (county) => [before(county), after(county)] as const,
   );
+  const distinct = new Map(pairs.map((pair) => [JSON.stringify(pair.map(toLineup)), pair]));
+  return [...distinct.values()].flatMap((pair) => compareCounty(...pair));
 }
+
+/** Counties with the same lineup have the same benchmarks. Those of a rating area usually do. */
+const toLineup = ({ county, cards, declared }: Market) => [
+  declared?.missing,
+  cards.map(({ plan, rates }) => [
+    plan.objectId,
+    rates.map((each) => plan.rates.indexOf(each)),
+    variesWithin(rates, county) && county,
+  ]),
+];
 
 /** Returns the declaration as the transaction would leave it. */
 function declare({ declared, state, planYear }: StoredMarket, changes: readonly PlanChange[]): DeclaredPlans {

@@ -63,3 +63,13 @@ test('an undeclared market has no credits to change', () => {
 test('a new name needs no market', () => {
   expect(listAffectedMarkets([change(second, { planName: 'New' })])).toEqual([]);
 });
+
+test('each rating area has its own effect', () => {
+  const inAreas = (...rates) => ({
+    premiums: rates.map((rate, at) => ({ ratingArea: at + 1, counties: [`4800${at}`], prices: { 0: rate } })),
+  });
+  expect(tell([change({ ...second, ...inAreas(400, 400, 400) }, inAreas(390, 410, 400))]).lines).toEqual([
+    expect.stringContaining('lowers the benchmark in rating area 1,'),
+    expect.stringContaining('raises the benchmark in rating area 2,'),
+  ]);
+});
