@@ -125,12 +125,12 @@ export function CellInput(props: {
       <span id={noteId}>
         {typo && <small class="typo">{typo.error}</small>}
         {pasteError && (
-          <small class="far" role="alert">
+          <small class="hint far" role="alert">
             {pasteError}
           </small>
         )}
         {keepsDeductible && (
-          <small class="earlier">The deductible still applies, unless you add “no deductible”.</small>
+          <small class="hint">The deductible still applies, unless you add “no deductible”.</small>
         )}
         <span hidden>{notes.filter(Boolean).join(' ')}</span>
         {earlier && (

@@ -11,6 +11,9 @@ import { readChanges, readSaves } from './store.ts';
 const pageSize = 4;
 const maxLines = 4;
 
+const nameVariants = (objectIds: readonly string[]): string =>
+  objectIds.length > 1 ? count(objectIds.length, 'variant') : objectIds.map(nameVariant).join();
+
 type Undo = ((writes: readonly Written[]) => void) | undefined;
 
 /** Who changed the plan, and what. Each save can be undone without affecting later ones. */
@@ -81,8 +84,7 @@ function Entry({
       <b>{line.name}</b>
       {line.to !== undefined && ': '}
       <Changed line={line} />
-      {hasVariants &&
-        `, in ${objectIds.length > 1 ? count(objectIds.length, 'variant') : objectIds.map(nameVariant)}`}
+      {hasVariants && `, in ${nameVariants(objectIds)}`}
     </div>
   );
   return (
@@ -114,7 +116,7 @@ function Entry({
       ) : (
         <div>
           <b>{kind === 'create' ? 'Plan added' : 'Plan deleted'}</b>
-          {(hasVariants || writes.length > 1) && `, ${count(writes.length, 'variant')}`}
+          {(hasVariants || writes.length > 1) && `, ${nameVariants(writes.map(({ objectId }) => objectId))}`}
         </div>
       )}
       <small>
