@@ -23,14 +23,14 @@ const sheetApart: Bun.BunPlugin = {
   name: 'sheet-apart',
   setup({ onResolve, onLoad }) {
     const ending = '?sheet';
-    onResolve({ filter: /^\.\.?\/.*\.ts$/ }, ({ path, importer }) => {
+    onResolve({ filter: /^\.\.?\/.*\.(?:ts|json)$/ }, ({ path, importer }) => {
       const file = resolve(importer, '..', path);
       const isForSheet = importer.startsWith(at('admin/sheet/')) || importer.endsWith(ending);
       return isForSheet && !file.startsWith(at('./')) ? { path: file + ending } : undefined;
     });
     onLoad({ filter: /\?sheet$/ }, async ({ path }) => ({
       contents: await Bun.file(path.slice(0, -ending.length)).text(),
-      loader: 'ts',
+      loader: path.endsWith(`.json${ending}`) ? 'json' : 'ts',
     }));
   },
 };
