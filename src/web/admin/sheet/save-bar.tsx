@@ -1,81 +1,92 @@
-import { useState } from 'preact/hooks';
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { count } from '../../../lib/count.ts';
 import { groupBy } from '../../../lib/group-by.ts';
-import { countsTowardBenchmark, findKind } from '../../../plan/kind.ts';
-import type { Plan } from '../../../plan/types.ts';
-import { useLoaded } from '../../api.ts';
+import { mayMoveBenchmark } from '../../../plan/checks/credit-effect.ts';
 import { listVariants } from './columns.ts';
+import { type Conflict, settle } from './conflicts.ts';
+import { confirmCredits, useCreditEffect } from './credits.ts';
 import type { Editor } from './editor.ts';
-import { applyEdits, type Conflict, emptyDraft, isDirty, settle } from './edits.ts';
-import { showValue } from './field.ts';
+import { emptyDraft, isDirty, nameCell } from './edits.ts';
+import { readSlot, showValue } from './field.ts';
 import { isRateField } from './rate-fields.ts';
-import { openStore, readMarket } from './store.ts';
-import { WriteReport, type Writes } from './use-writes.tsx';
-import { readConflicts, toSaveSteps } from './writes.ts';
+import type { TabStorage } from './tab-storage.ts';
+import type { Writes } from './use-writes.tsx';
+import type { Transaction } from './writes.ts';
+
+/** Returns a reference for the form that Ctrl+S or Command+S submits. */
+function useSaveKey() {
+  const form = useRef<HTMLFormElement>(null);
+  useLayoutEffect(() => {
+    const onKey = (event: KeyboardEvent) => {
+      if (
+        !(event.ctrlKey || event.metaKey) ||
+        event.altKey ||
+        event.shiftKey ||
+        event.key.toLowerCase() !== 's'
+      )
+        return;
+      event.preventDefault();
+      if (document.querySelector('dialog[open]') === null) form.current?.requestSubmit();
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, []);
+  return form;
+}
 
 /** Stays in view while there are edits, or a result to show. */
-export function SaveBar({
-  editor,
-  writes,
-  onConflict,
-}: {
+export function SaveBar(props: {
   readonly editor: Editor;
   readonly writes: Writes;
-  readonly onConflict: () => Promise<void>;
+  readonly reason: TabStorage;
+  readonly prepare: (reason: string) => Promise<Transaction | undefined>;
+  /** The result of the last write. */
+  readonly children: ComponentChildren;
 }) {
-  const { draft, change, findings } = editor;
+  const { editor, writes } = props;
+  const { draft, change, changes, findings } = editor;
   const { edits, typos } = draft;
-  const [found, setFound] = useState<readonly Conflict[]>([]);
-  const { isBusy, setBusy } = writes;
-  // Editing the cell again also resolves its conflict.
-  const conflicts = found.filter((conflict) =>
-    edits.some(
-      ({ field, objectId, from, isSettled }) =>
-        field.key === conflict.field.key &&
-        objectId === conflict.objectId &&
-        from === conflict.from &&
-        isSettled === conflict.isSettled,
-    ),
-  );
-  const save = async (reason: string) => {
-    const store = openStore(reason);
-    // Blocks input, because edits made during the save would be lost.
-    setBusy(true);
-    const read = await readConflicts(store, edits);
-    setFound(read);
-    // Like Retry, this completes a save that has failed in part, so that one Undo reverses all of it.
-    const { verb, failed = [], written = [] } = writes.report ?? {};
-    const isRest =
-      verb === 'Saved' && edits.every((edit) => failed.some(({ objectId }) => objectId === edit.objectId));
-    await (read.length > 0
-      ? onConflict()
-      : writes.run('Saved', toSaveSteps(store, edits), isRest ? written : []));
-    setBusy(false);
-  };
+  const { isBusy, isLocked } = writes;
+  const conflicts = isLocked ? [] : editor.conflicts;
+  const effect = useCreditEffect(changes);
+  const showsEffect = edits.some(({ field }) => isRateField(field)) || changes.some(mayMoveBenchmark);
+  const maySave = !isLocked && typos.length + conflicts.length === 0;
+  const form = useSaveKey();
+  const save = (reason: string) =>
+    writes.run('Saved', async () => {
+      // The keyboard can be quicker than the effect on credits.
+      const isInformed = effect !== undefined || (await confirmCredits('Save these changes?', changes));
+      return isInformed ? props.prepare(reason) : undefined;
+    });
   const discard = () => change(() => emptyDraft);
-  if (!isDirty(draft) && writes.report === undefined) return null;
+  if (!isDirty(draft) && !isBusy && writes.report === undefined) return null;
   const variantCount = new Set(edits.map(({ objectId }) => objectId)).size;
   const changeCount = new Set(edits.map(({ field, from, to }) => JSON.stringify([field.key, from, to]))).size;
   return (
     <section class="card save" aria-label="Save">
-      {/* Undo also discards the unsaved rest of a partial save, which would otherwise make the variants differ. */}
-      <WriteReport writes={writes} onUndo={writes.report?.verb === 'Saved' ? discard : undefined} />
+      {props.children}
+      {isBusy && !isDirty(draft) && <p role="status">Working…</p>}
       <Conflicts
         of={conflicts}
-        isBusy={isBusy}
         onSettle={(own, keepsMine) =>
           change((last) =>
             own.reduce((next, conflict) => settle(next, editor.plans, conflict, keepsMine), last),
           )
         }
       />
-      <Benchmark editor={editor} />
+      {showsEffect && !isLocked && (
+        <p class="report" role="status">
+          {effect?.lines.join(' ') ?? 'Checking the effect on tax credits…'}
+        </p>
+      )}
       {isDirty(draft) && (
         <form
+          ref={form}
           class="row"
           onSubmit={(event) => {
             event.preventDefault();
-            void save(`${new FormData(event.currentTarget).get('reason')}`.trim());
+            if (maySave) void save(`${new FormData(event.currentTarget).get('reason')}`.trim());
           }}
         >
           <p>
@@ -84,20 +95,28 @@ export function SaveBar({
               {editor.plans.length > 1 && ` in ${count(variantCount, 'variant')}`}
             </b>
             <small>
-              {typos[0] ? `Correct “${typos[0].field.name}” first.` : 'Quotes use them as soon as you save.'}
+              {typos[0] ? `Correct “${nameCell(typos[0])}” first.` : 'Quotes use them as soon as you save.'}
             </small>
           </p>
           <input
             name="reason"
+            defaultValue={props.reason.read()}
+            onInput={({ currentTarget }) => props.reason.write(currentTarget.value)}
             aria-label="Reason"
             maxLength={500}
             autocomplete="off"
             placeholder="Why? For example: the insurer’s correction"
           />
-          <button type="button" disabled={isBusy} onClick={discard}>
+          <button type="button" disabled={isLocked} onClick={discard}>
             Discard
           </button>
-          <button type="submit" class="go" disabled={isBusy || typos.length + conflicts.length > 0}>
+          <button
+            type="submit"
+            aria-keyshortcuts="Control+S Meta+S"
+            title="Ctrl+S"
+            class="go"
+            disabled={!maySave || effect === undefined}
+          >
             {isBusy ? 'Saving…' : findings.length > 0 ? 'Save anyway' : 'Save'}
           </button>
         </form>
@@ -108,7 +127,6 @@ export function SaveBar({
 
 function Conflicts(props: {
   readonly of: readonly Conflict[];
-  readonly isBusy: boolean;
   readonly onSettle: (conflicts: readonly Conflict[], keepsMine: boolean) => void;
 }) {
   const cells = [...groupBy(props.of, ({ field, theirs, to }) => JSON.stringify([field.key, theirs, to]))];
@@ -117,20 +135,24 @@ function Conflicts(props: {
       {cells.map(([key, own]) => {
         const [first] = own;
         if (first === undefined) return null;
-        const { field, from, theirs, to } = first;
+        const format = first.slot ?? first.field;
+        const [from, theirs, to] = [first.from, first.theirs, first.to].map((each) =>
+          readSlot(first.slot, each),
+        );
         const variants = listVariants(own.map(({ objectId }) => objectId));
         return (
           <div key={key} class="row report failed">
             <p role="alert">
-              Someone else {theirs === undefined ? 'removed' : 'changed'} <b>{field.name}</b>
+              Someone else {theirs === undefined ? 'removed' : 'changed'} <b>{nameCell(first)}</b>
               {variants && ` (${variants})`}
-              {theirs !== undefined && theirs !== from && ` to ${field.show(theirs)}`} while you were editing.
-              Yours is {showValue(field, to)}. Nothing is saved yet.
+              {theirs !== undefined && theirs !== from && ` to ${format.show(theirs)}`} while you were
+              editing. Yours is {showValue(format, to)}. Nothing is saved yet.
+              {first.slot && ' Your choice applies to all your changes in this area.'}
             </p>
-            <button type="button" disabled={props.isBusy} onClick={() => props.onSettle(own, false)}>
+            <button type="button" onClick={() => props.onSettle(own, false)}>
               Keep theirs
             </button>
-            <button type="button" disabled={props.isBusy} onClick={() => props.onSettle(own, true)}>
+            <button type="button" onClick={() => props.onSettle(own, true)}>
               Keep mine
             </button>
           </div>
@@ -138,27 +160,4 @@ function Conflicts(props: {
       })}
     </>
   );
-}
-
-function Benchmark({ editor: { plans, draft } }: { readonly editor: Editor }) {
-  const edits = draft.edits.filter(({ field }) => isRateField(field) || field.key === '/ehbShare');
-  if (edits.length === 0) return null;
-  const plan = plans.find((each) => countsTowardBenchmark(findKind(each)));
-  return (
-    <p class="report" role="status">
-      {plan === undefined ? (
-        'This moves no benchmark: only individual silver plans on the exchange set one.'
-      ) : findKind(plan).isDental ? (
-        'Dental rates for children can move the benchmark, and so the tax credit, of families.'
-      ) : (
-        <Moves before={plan} after={applyEdits(plan, edits)} />
-      )}
-    </p>
-  );
-}
-
-function Moves({ before, after }: { readonly before: Plan; readonly after: Plan }) {
-  const { value, error } = useLoaded(() => readMarket(before), JSON.stringify(before.premiums));
-  if (error !== undefined) return <>Whether this moves a benchmark is unknown. {error}</>;
-  return <>{value?.(after) ?? 'Checking the benchmarks…'}</>;
 }
