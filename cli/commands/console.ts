@@ -17,7 +17,7 @@ export const devConsole = defineCommand(
   {
     purpose:
       'Sends requests from a file or the terminal and prints the responses. A request is a line such as ' +
-      '"GET _search", followed by JSON; # and // start comments. In a terminal, an empty line sends it, the up arrow ' +
+      '"GET _search", followed by JSON; #, // and /* start comments. In a terminal, an empty line sends it, the up arrow ' +
       'recalls earlier lines, and Ctrl-D exits. Searches go to POST /v1/search; paths under /v1 are sent as is.',
     operands: [['[FILE]', 'A file with requests, or - for standard input. Default: the terminal.']],
     options: {
@@ -31,7 +31,7 @@ export const devConsole = defineCommand(
       url: { value: 'URL', text: 'URL of another API. Requires --token.' },
       token: { value: 'TOKEN', text: 'Bearer token for --url, with the plans:read scope.' },
     },
-    exitCodes: '1 on any error, including if a request from a file failed.',
+    exitCodes: '1 on any error. If a request from a file fails or cannot be sent, the others still run.',
     examples: ['console', 'console queries.txt', 'console queries.txt --direct --json'],
   },
   async ({ values, operands, env }) => {
@@ -53,10 +53,7 @@ export const devConsole = defineCommand(
     if (file === undefined && process.stdin.isTTY) {
       makeFolder(instance.top);
       await readRequests(join(instance.top, 'console-history'), async (text) => {
-        await sendAll(text, destination, json).catch((error: unknown) => {
-          if (!(error instanceof ExplainedError)) throw error;
-          console.error(error.message);
-        });
+        await sendAll(text, destination, json);
       });
       return 0;
     }
@@ -78,9 +75,16 @@ async function* openFile(file: string): Chunks {
 async function sendAll(text: string, destination: Destination, asJson: boolean): Promise<boolean> {
   let succeeded = true;
   for (const request of parseConsole(text)) {
-    const response = await send(request, destination);
-    console.log(`${request.method} ${request.path}: ${formatResponse(response, asJson)}\n`);
-    succeeded &&= response.status < 400;
+    try {
+      if ('mistake' in request) throw new ExplainedError(request.mistake);
+      const response = await send(request, destination);
+      console.log(`${request.method} ${request.path}: ${formatResponse(response, asJson)}\n`);
+      succeeded &&= response.status < 400;
+    } catch (error) {
+      if (!(error instanceof ExplainedError)) throw error;
+      console.error(`${error.message}\n`);
+      succeeded = false;
+    }
   }
   return succeeded;
 }

@@ -22,7 +22,29 @@ POST _search
   expect(parseConsole('\n# nothing\n')).toEqual([]);
 });
 
-test('rejects invalid text with its line number', () => {
-  expect(() => parseConsole('\n{ "query": {} }')).toThrow('Line 2 is not a request');
-  expect(() => parseConsole('GET _search\n{ "query": }')).toThrow('request on line 1 is not JSON');
+test('comments may be anywhere but in a path or a string', () => {
+  const text = `/* Not today:
+DELETE plans
+*/
+GET /*/_search // everything
+{ # a "quote
+  "a": "https://example.com/#\\" /* b */", /* c */ "size": 1 // one
+}
+GET _search { "size": 2 } # on one line`;
+  expect(parseConsole(text).map(({ line, path, body }) => [line, path, JSON.parse(body)])).toEqual([
+    [4, '*/_search', { a: 'https://example.com/#" /* b */', size: 1 }],
+    [8, '_search', { size: 2 }],
+  ]);
+});
+
+test.each([
+  ['\n{ "query": {} }\nGET a', [/^Line 2 is not a request/, /^a$/]],
+  ['GET a\n{ "query": \nGET b', [/request on line 1 is not JSON/, /^b$/]],
+  ['GET a\n{}\n, "size": 1 }', [/request on line 1 is not JSON/]],
+  ['GET a\n{}\n\n2. All plans\nof Texas\nGET b', [/^a$/, /^Line 4 is not a request/, /^b$/]],
+  ['Delete plans if you must\nGET a', [/line 1 is not JSON/, /^a$/]],
+  ['GET a\n/* not this:\nDELETE b', [/^a$/, /comment on line 2 has no end/]],
+])('names the line of the mistake in %j, and keeps the other requests', (text, expected) => {
+  const found = parseConsole(text).map(({ mistake, path }) => mistake ?? path);
+  expect(found).toEqual(expected.map((pattern) => expect.stringMatching(pattern)));
 });

@@ -1,4 +1,4 @@
-import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { toReason } from '../../src/lib/error-reason.ts';
 
 /** A request in the syntax of Kibana's Dev Console. */
 export interface ConsoleRequest {
@@ -11,39 +11,78 @@ export interface ConsoleRequest {
   readonly line: number;
 }
 
-const requestLine = /^(GET|POST|PUT|PATCH|DELETE|HEAD)\s+(\S+)\s*$/i;
-const comment = /^\s*(#|\/\/)/;
-
-/**
- * Parses requests: each has a line with method and path, followed by JSON. Lines that begin with `#` or `//` are
- * comments. Throws a ExplainedError with the line number if the text is invalid.
- */
-export function parseConsole(text: string): ConsoleRequest[] {
-  const requests: (Omit<ConsoleRequest, 'body'> & { readonly lines: string[] })[] = [];
-  for (const [index, line] of text.split(/\r\n?|\n/).entries()) {
-    if (comment.test(line)) continue;
-    const [, method, path] = requestLine.exec(line.trim()) ?? [];
-    if (method !== undefined && path !== undefined) {
-      const plainPath = path.replace(/^\/+/, '');
-      requests.push({ method: method.toUpperCase(), path: plainPath, line: index + 1, lines: [] });
-    } else if (requests.length > 0) {
-      requests.at(-1)?.lines.push(line);
-    } else if (line.trim() !== '') {
-      throw new ExplainedError(`Line ${index + 1} is not a request. Start with a line such as GET _search.`);
-    }
-  }
-  return requests.map(({ lines, ...request }) => ({ ...request, body: parseBody(lines, request.line) }));
+/** A part of the text that cannot be sent. */
+export interface Unreadable {
+  /** What is wrong, with the line number. */
+  readonly mistake: string;
 }
 
-function parseBody(lines: readonly string[], line: number): string | undefined {
-  const text = lines.join('\n').trim();
-  if (text === '') return undefined;
+/** Consecutive lines: a request and its body, or other text. */
+interface Block {
+  readonly request?: Pick<ConsoleRequest, 'method' | 'path'>;
+  readonly line: number;
+  text: string;
+}
+
+const requestLine = /^[ \t]*(GET|POST|PUT|PATCH|DELETE|HEAD)[ \t]+(\S+)/i;
+const string = /"(?:[^"\\\n]|\\.)*"?/;
+const comment = /(?<comment>(?:#|\/\/).*|\/\*[\s\S]*?\*\/)/;
+const unclosedComment = /(?<unclosed>\/\*[\s\S]*)/;
+/** The signs of a comment mean nothing in a path or a string. */
+const token = new RegExp(
+  [requestLine, string, comment, unclosedComment].map(({ source }) => source).join('|'),
+  'gim',
+);
+
+/**
+ * Parses requests: each has a line with method and path, followed by JSON. `#` and `//` begin a comment that ends with
+ * the line, and `/*` a block comment. A mistake affects no other request.
+ */
+export function parseConsole(text: string): (ConsoleRequest | Unreadable)[] {
+  const blocks: Block[] = [];
+  const lines = removeComments(text.replaceAll(/\r\n?/g, '\n')).split('\n');
+  for (const [index, line] of lines.entries()) {
+    const [head = '', method, path] = requestLine.exec(line) ?? [];
+    const last = blocks.at(-1);
+    if (method !== undefined && path !== undefined) {
+      const request = { method: method.toUpperCase(), path: path.replace(/^\/+/, '') };
+      blocks.push({ request, line: index + 1, text: line.slice(head.length) });
+    } else if (last !== undefined && continues(last, line)) last.text += `\n${line}`;
+    else if (line.trim() !== '') blocks.push({ line: index + 1, text: line });
+  }
+  return blocks.map(readBlock);
+}
+
+/** Keeps the numbers of the lines. Of a comment without an end, only the beginning stays, to be reported. */
+function removeComments(text: string): string {
+  return text.replaceAll(token, (found, ...details) => {
+    const { comment, unclosed } = details.at(-1);
+    if (unclosed !== undefined) return '/*';
+    return comment === undefined ? found : found.replaceAll(/.+/g, ' ');
+  });
+}
+
+/** A heading or a note after a complete request is not a part of it. */
+function continues(block: Block, line: string): boolean {
+  const mayBeJson = line.trim() === '' || /^\s*[{}[\]",:]/.test(line);
+  return mayBeJson || 'mistake' in readBlock(block);
+}
+
+function readBlock({ request, line, text }: Block): ConsoleRequest | Unreadable {
+  const body = text.trim();
+  if (body.endsWith('/*')) {
+    const lastLine = line + text.split('\n').length - 1;
+    return { mistake: `The comment on line ${lastLine} has no end. Close it with */.` };
+  }
+  if (request === undefined)
+    return {
+      mistake: `Line ${line} is not a request. Start with a line such as GET _search, or with # for a comment.`,
+    };
+  if (body === '') return { ...request, line, body: undefined };
   try {
-    JSON.parse(text);
-    return text;
+    JSON.parse(body);
+    return { ...request, line, body };
   } catch (error) {
-    throw new ExplainedError(
-      `The body of the request on line ${line} is not JSON: ${error instanceof Error ? error.message : error}.`,
-    );
+    return { mistake: `The body of the request on line ${line} is not JSON: ${toReason(error)}.` };
   }
 }

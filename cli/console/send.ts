@@ -16,7 +16,7 @@ export interface ConsoleResponse {
 }
 
 const timeoutMs = 30_000;
-const search = /^(?:[^/]+\/)?_search$/;
+const search = /^(?:[^/]+\/)?_search\/?$/;
 
 /** Sends a request. For the API, `_search` becomes `POST /v1/search`, and the name of an index is ignored. */
 export async function send(request: ConsoleRequest, { url, token }: Destination): Promise<ConsoleResponse> {
@@ -46,10 +46,30 @@ function forElasticsearch(request: ConsoleRequest): ConsoleRequest {
 }
 
 function forApi(request: ConsoleRequest): ConsoleRequest {
-  const { path, line, body = '{}' } = request;
-  if (search.test(path)) return { ...request, method: 'POST', path: 'v1/search', body };
-  if (path.startsWith('v1/')) return request;
-  throw new ExplainedError(
-    `The API has no ${path} (line ${line}): use _search or a path under /v1, or --direct for Elasticsearch.`,
-  );
+  const { method, path, line, body } = request;
+  const [route = ''] = path.split('?', 1);
+  if (search.test(route)) {
+    const parameters = new URLSearchParams(path.slice(route.length));
+    return { ...request, method: 'POST', path: 'v1/search', body: toSearchBody(request, parameters) };
+  }
+  if (!path.startsWith('v1/'))
+    throw new ExplainedError(
+      `The API has no ${path} (line ${line}): use _search or a path under /v1, or --direct for Elasticsearch.`,
+    );
+  if (body !== undefined && (method === 'GET' || method === 'HEAD'))
+    throw new ExplainedError(`${method} ${path} (line ${line}) cannot have a body. Remove it, or use POST.`);
+  return request;
+}
+
+/** Elasticsearch also takes some options of a search from the URL. Responses are always pretty. */
+function toSearchBody({ body = '{}', line }: ConsoleRequest, parameters: URLSearchParams): string {
+  parameters.delete('pretty');
+  if (parameters.size === 0) return body;
+  const options = [...parameters].map(([name, value]) => {
+    if (['size', 'from'].includes(name) && /^\d+$/.test(value)) return [name, Number(value)];
+    throw new ExplainedError(
+      `The API has no ${name}=${value} (line ${line}): write the search in the body, or use --direct for Elasticsearch.`,
+    );
+  });
+  return JSON.stringify({ ...JSON.parse(body), ...Object.fromEntries(options) });
 }

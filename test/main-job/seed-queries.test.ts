@@ -48,9 +48,18 @@ describe('./dev console', () => {
     expect(code).toBe(1);
   });
 
-  test('reports a path that the API does not have', async () => {
-    const { code, errors } = await runConsole('GET _cat/indices', []);
+  test('reports the requests that it cannot send, and goes on', async () => {
+    const lines = [
+      'GET _cat/indices',
+      'GET _search {',
+      'GET _search?q=a',
+      'GET v1/plans {}',
+      'GET _search?pretty&size=0',
+    ];
+    const { code, output, errors } = await runConsole(lines.join('\n'), ['--json']);
     expect(errors).toContain('The API has no _cat/indices (line 1)');
+    expect(errors.match(/line \d/g)).toEqual(['line 1', 'line 2', 'line 3', 'line 4']);
+    expect(output).toContain('"hits": []');
     expect(code).toBe(1);
   });
 });
