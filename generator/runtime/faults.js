@@ -143,12 +143,17 @@ export function chooseBranch(value, pointer, errors, marks) {
   const possible = branches.filter((branch) => !branch.some((error) => isTypeOf(error, pointer)));
   if (Array.isArray(value) && possible.length === 1) return possible[0];
   if (typeof value !== 'object' || value === null || Array.isArray(value))
-    return wrongType(branches, pointer);
+    return wrongType(branches, pointer) ?? unlisted(possible);
   const meant = possible.filter((branch) => !branch.some((error) => isConstantOf(error, pointer)));
   if (meant.length === 0) return unknownConstant(possible, pointer);
   const fewest = Math.min(...meant.map(({ length }) => length));
   const nearest = meant.filter(({ length }) => length === fewest);
   return nearest.length === 1 ? nearest[0] : undefined;
+}
+
+/** If several branches have the right type, the one that lists its values says more than their titles. */
+function unlisted(branches) {
+  return branches.length > 1 ? branches.find(([error]) => error?.keyword === 'enum') : undefined;
 }
 
 /** Returns the type error that all branches share; undefined if they do not share one. */
