@@ -48,6 +48,8 @@ export class Search extends Client {
   readonly names: Names;
   /** Fields that have another type in the live generation; `watchLiveFields` updates them. */
   changedFields: readonly string[] = [];
+  /** Whether searches are known to read a generation with the fields of `words.ts`; `watchLiveFields` updates it. */
+  hasWords = false;
 
   constructor(names: Names, options: ClientOptions) {
     super(options);

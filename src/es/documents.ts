@@ -1,7 +1,9 @@
 import { type FieldValue, listNodes } from '../plan/document/tree.ts';
+import { hasUnknownCopay } from '../plan/own-copay.ts';
 import type { Plan } from '../plan/types.ts';
 import { tree } from './generated/tree.ts';
 import { listPlaces } from './places.ts';
+import { toWordFields } from './words.ts';
 
 /** The parts of a plan at one revision from which its documents are made. */
 export interface PlanAtRevision {
@@ -38,10 +40,13 @@ export function planDocuments({ plan, revision, body, bucket, checksum }: PlanAt
   const attributes = Object.entries(parsed.attributes ?? {}).map(([name, text]) => `${name}:${text}`);
   const places = listPlaces(parsed);
   const own = {
+    ...toWordFields(parsed),
     ...(attributes.length > 0 && { attributes }),
     ...(places.length > 0 && { premiums: { places } }),
   };
-  return listNodes(tree, parsed).map(({ id, relation, parentId, fields }) => ({
+  const { copay: _, ...knownShares } = parsed.planCostShares;
+  const known = hasUnknownCopay(parsed) ? { ...parsed, planCostShares: knownShares } : parsed;
+  return listNodes(tree, known).map(({ id, relation, parentId, fields }) => ({
     id,
     source: {
       ...fields,

@@ -22,8 +22,8 @@ interface Field {
 type Fields = Readonly<Record<string, Field>>;
 
 /**
- * Keeps `search.changedFields` up to date, until `signal` is aborted. The mapping of a generation never changes, so this
- * reads one only when another generation has become live, or while a rebuild may move the alias.
+ * Keeps `search.changedFields` and `hasWords` up to date, until `signal` is aborted. A generation's mapping never changes,
+ * so this reads one only when another generation has become live, or while a rebuild may move the alias.
  *
  * @param readGenerations returns the live generation, and the one that a running rebuild fills
  */
@@ -40,10 +40,12 @@ export async function watchLiveFields(
       const now = await readGenerations();
       const live = now?.next === undefined ? now?.live : undefined;
       if (live !== undefined && live === known) continue;
-      const found = await readChangedFields(search);
+      const mappings = await readMappings(search);
+      const found = mappings.flatMap((fields) => findChanged(fields));
       if (found.length > 0 && `${found}` !== `${search.changedFields}`)
         logger.warn({ fields: found }, 'index has fields of other types');
       search.changedFields = found;
+      search.hasWords = live !== undefined && mappings.every((fields) => 'words' in fields);
       known = live;
     } catch (error) {
       // Without the index, searches fail by themselves.
@@ -52,10 +54,10 @@ export async function watchLiveFields(
   }
 }
 
-async function readChangedFields(search: Search): Promise<readonly string[]> {
+async function readMappings(search: Search): Promise<Fields[]> {
   const answer = await search.indices.getMapping({ index: search.names.plans });
   // The types of the client name each kind of field.
-  return Object.values(answer).flatMap(({ mappings }) => findChanged((mappings.properties ?? {}) as Fields));
+  return Object.values(answer).map(({ mappings }) => (mappings.properties ?? {}) as Fields);
 }
 
 /** Returns the fields that have another type in these mappings than in those of this version. */

@@ -1,6 +1,6 @@
 import type { estypes } from '@elastic/elasticsearch';
 import { Failure } from '../lib/failure.ts';
-import type { Search } from './client.ts';
+import type { Query, Search } from './client.ts';
 import { requireSameTypes } from './live-fields.ts';
 import { mapSearchErrors } from './search-errors.ts';
 
@@ -68,4 +68,19 @@ export async function readHits<Source>(
     total: typeof total === 'object' ? total.value : total,
     aggregations: answer.aggregations,
   };
+}
+
+/** Counts how many of the documents that a query finds match each clause. Throws like `readHits`. */
+export async function countEach(
+  search: Search,
+  query: Query,
+  clauses: readonly Query[],
+  bounds: Omit<PageBounds, 'limit'>,
+): Promise<number[]> {
+  const aggs = { each: { filters: { filters: [...clauses] } } };
+  const request = { index: search.names.plans, query, aggs, _source: false };
+  const { aggregations } = await readHits(search, { ...bounds, limit: 0 }, request);
+  // The documented shape for a list of filters.
+  const each = aggregations?.['each'] as { readonly buckets: readonly { doc_count: number }[] } | undefined;
+  return clauses.map((_, at) => each?.buckets[at]?.doc_count ?? 0);
 }

@@ -74,7 +74,7 @@ test('says which filter leaves no plan, and removes it', async () => {
   await heading('5 plans').waitFor();
 });
 
-test('finds an insurer and an id, and names what is written similarly', async () => {
+test('finds an insurer and an id, and corrects a typo', async () => {
   await open('list=all&planYear=2026');
   for (const [text, found] of [
     ['larkspur health', '3 plans'],
@@ -87,8 +87,8 @@ test('finds an insurer and an id, and names what is written similarly', async ()
   }
   await page.getByLabel('Service, plan or insurer').fill('Larkspr');
   await page.getByRole('button', { name: 'Search' }).click();
-  await page.getByText('Did you mean').getByRole('link', { name: 'Larkspur Gold 500' }).click();
-  await heading('1 plan').waitFor();
+  await page.getByText('Nothing matches “Larkspr”, so we searched for larkspur.').waitFor();
+  await heading('3 plans').waitFor();
   await page.getByLabel('Service, plan or insurer').fill('Ozempic');
   await page.getByRole('button', { name: 'Search' }).click();
   await heading('No service or plan matches “Ozempic”').waitFor();

@@ -14,7 +14,7 @@ export const inRangeOrAbsent = (field: string, range: object): Query => {
 };
 
 /** Enough for the accents of a name, but not for a sentence in Chinese. */
-const maxNonAscii = 12;
+export const maxNonAscii = 12;
 
 /**
  * Whether Elasticsearch can afford to match the text as a pattern, which ignoring case also needs. It compiles patterns on
@@ -38,6 +38,14 @@ export const ofOrg = (org: string | undefined): Query[] => {
   return org === undefined ? [] : [{ term: { _org: org } }];
 };
 
+/** Matches an organization's documents that match all clauses. Lists do not find plans by benefits that they exclude. */
+export const ofListed = (org: string | undefined, ...clauses: readonly Query[]): Query => ({
+  bool: { filter: [...ofOrg(org), ...clauses], must_not: [{ term: { covered: false } }] },
+});
+
+/** Names have `&`, `+` or nothing in the place of these words, so they need not match. */
+export const isConnective = (word: string): boolean => /^(?:and|of)$/i.test(word);
+
 /** Matches services, or plans by `planName`, whose name has all of the words. */
 export function nameIs(words: string, field = 'name'): Query {
   return { match: { [field]: { query: words, operator: 'and' } } };
@@ -50,10 +58,11 @@ export function nameHas(text: string, field = 'name'): Query {
   if (last === undefined) return { match_none: {} };
   // The index's own analyzer would add the singular of an incomplete word, and then match only complete ones.
   const beginning = { query: withoutAccents(last), operator: 'and', analyzer: 'standard' } as const;
+  const complete = words.filter((word) => !isConnective(word));
   return {
     bool: {
       must: [
-        ...(words.length === 0 ? [] : [nameIs(words.join(' '), field)]),
+        ...(complete.length === 0 ? [] : [nameIs(complete.join(' '), field)]),
         anyOf([nameIs(last, field), { match_bool_prefix: { [field]: beginning } }]),
       ],
     },
@@ -65,6 +74,8 @@ export const withoutAccents = (text: string) =>
     .normalize('NFD')
     .replace(/[\u0300-\u036F]/gu, '')
     .normalize('NFC');
+
+export const fold = (text: string): string => withoutAccents(text).toLowerCase();
 
 const highlight = {
   encoder: 'html' as const,

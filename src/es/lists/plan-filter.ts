@@ -5,10 +5,11 @@ import {
   hasChild,
   hasServiceNamed,
   inRangeOrAbsent,
-  isCheapPattern,
   ofOrg,
   typeBeginsWith,
 } from './clauses.ts';
+import type { EarlierIndex } from './earlier-index.ts';
+import { hasLabel, labels } from './labels.ts';
 import { planHas } from './plan-names.ts';
 import {
   hasService,
@@ -38,7 +39,7 @@ export interface PlanFilter extends ServiceFilter {
   /** The ids of the plans that are sold at the caller's place, and of those among them that cost no more than wanted. */
   readonly county?: readonly string[] | undefined;
   readonly premiumMax?: readonly string[] | undefined;
-  /** Words in the names of the plan and its insurer or of a service, the plan's id, or the beginning of its type. */
+  /** Words of the plan or of a service's name, the plan's id, or the beginning of its type. */
   readonly q?: string | undefined;
   /** These apply to the plan's own cost shares. */
   readonly copayMin?: number | undefined;
@@ -53,7 +54,7 @@ export interface PlanFilter extends ServiceFilter {
 }
 
 /** Returns the filter as clauses for plan documents. Clauses for other documents are restricted to the organisation. */
-export function planClauses(filter: PlanFilter): Query[] {
+export function planClauses(filter: PlanFilter, earlier?: EarlierIndex): Query[] {
   const { org, variant, q, validOn, createdFrom, createdTo } = filter;
   const child = (type: string, clauses: readonly Query[]): Query => {
     return hasChild(type, { bool: { filter: [...clauses, ...ofOrg(org)] } });
@@ -79,9 +80,9 @@ export function planClauses(filter: PlanFilter): Query[] {
     ...(filter.planYear === undefined ? [] : [{ terms: { planYear: [...filter.planYear] } }]),
     ...labels.flatMap((field): Query[] => {
       const values = filter[field];
-      return values === undefined ? [] : [anyOf(values.map((value) => isLabel(field, value)))];
+      return values === undefined ? [] : [anyOf(values.map((value) => hasLabel(field, value)))];
     }),
-    ...(filter.attribute ?? []).map((attribute) => isLabel('attributes', attribute)),
+    ...(filter.attribute ?? []).map((attribute) => hasLabel('attributes', attribute)),
     ...(variant === undefined ? [] : [{ bool: { must_not: [isOtherVariant] } }]),
     ...(validOn === undefined
       ? []
@@ -92,23 +93,10 @@ export function planClauses(filter: PlanFilter): Query[] {
       : []),
     ...(q === undefined
       ? []
-      : [anyOf([typeBeginsWith(q), planHas(q, org), hasServiceNamed(q, org), hasBenefitNamed(q, org)])]),
+      : [anyOf([typeBeginsWith(q), planHas(q, earlier), hasServiceNamed(q, org), hasBenefitNamed(q, org)])]),
     ...range('creationDate', createdFrom, createdTo),
   ];
 }
-
-/** Fields of which a filter lists the accepted values. */
-const labels = ['planType', 'state', 'market', 'metalLevel', 'issuer'] as const;
-
-/** The maximum length of labels. Elasticsearch cannot ignore the case of a thousand letters. */
-const maxFolded = 255;
-
-/** Matches a value whatever the case of its letters from A to Z; that of a long attribute counts. */
-const isLabel = (field: string, value: string): Query => {
-  return {
-    term: { [field]: { value, case_insensitive: value.length <= maxFolded && isCheapPattern(value) } },
-  };
-};
 
 /**
  * Matches the variants of a CMS plan besides the standard one on the exchange (01): off it (00), and for people with low

@@ -1,65 +1,81 @@
 import type { Query } from '../client.ts';
-import { anyOf, isCheapPattern, nameHas, withoutAccents } from './clauses.ts';
+import { beginsHiosId, maxJoined, splitWords } from '../words.ts';
+import { anyOf, isConnective, nameHas, nameIs } from './clauses.ts';
+import type { EarlierIndex } from './earlier-index.ts';
 
 /** Maximum length of an id. */
 const maxId = 128;
 
-/** Each word that may be the insurer's costs a regular expression. Later words must be in the plan's name. */
-const maxIssuerWords = 12;
+/** Each way to join words costs a clause, so later words match only on their own. */
+const maxJoiningWords = 32;
+const maxJoinedLetters = 64;
 
-/**
- * Matches plans by a text from a search box: each of its words begins one in the name of the plan or its insurer, or all
- * is an id.
- */
-export function planHas(text: string, org: string | undefined): Query {
-  const words = [...new Set(text.split(/\s+/u))].filter((word) => partsOf(word).length > 0);
-  let parts = 0;
-  const named = words.map((word) => {
-    parts += partsOf(word).length;
-    return anyOf([nameHas(word, 'planName'), ...(parts <= maxIssuerWords ? [issuerHas(word)] : [])]);
-  });
+/** A word from a search box, with the clause that matches the plans that have it. */
+export interface WantedWord {
+  readonly word: string;
+  readonly inPlan: Query;
+}
+
+/** Matches plans by a text from a search box: each of its words begins one of the plan's, or all is an id. */
+export function planHas(text: string, earlier: EarlierIndex | undefined): Query {
+  const words = listWantedWords(text, earlier).map(({ inPlan }) => inPlan);
   const id = text.trim();
   return anyOf([
-    named.length === 0 ? { match_none: {} } : { bool: { filter: named } },
-    id.length > maxId ? { match_none: {} } : hasId(id, org),
+    words.length === 0 ? { match_none: {} } : { bool: { filter: words } },
+    ...(id === '' || id.length > maxId ? [] : [...hasId(id), ...(earlier?.hasId(id) ?? [])]),
   ]);
 }
 
-const partsOf = (word: string): readonly string[] => word.match(/[\p{L}\p{N}]+/gu) ?? [];
-
-/** Longer words match by their beginning, to keep the regular expression cheap. */
-const maxLetters = { ascii: 40, other: 6 };
-
-/** The insurer is indexed as a whole, because lists also filter and count it. */
-function issuerHas(word: string): Query {
-  const parts = partsOf(withoutAccents(word).toLowerCase()).map((part) => {
-    const letters = [...part]
-      .slice(0, /\P{ASCII}/u.test(part) ? maxLetters.other : maxLetters.ascii)
-      .map((letter) => `[${letter}${accented.get(letter)?.join('') ?? ''}]`);
-    return matches('issuer', `(.*[^a-zA-Z0-9À-ÿ])?${letters.join('')}.*`);
-  });
-  return { bool: { filter: parts } };
+/** Returns the words that a plan must have. */
+export function listWantedWords(text: string, earlier: EarlierIndex | undefined): WantedWord[] {
+  const words = splitWords(text);
+  const wanted = words.map((word, at) => ({
+    word,
+    inPlan: anyOf([
+      ...hasWord(word),
+      ...listRuns(words, at).flatMap(hasJoined),
+      ...(earlier?.hasWord(word) ?? []),
+    ]),
+  }));
+  return words.every(isConnective) ? wanted : wanted.filter(({ word }) => !isConnective(word));
 }
 
-/** The letters of Western European languages with accents, by those without. */
-const accented = Map.groupBy(
-  Array.from({ length: 64 }, (_, index) => String.fromCodePoint(0xc0 + index)),
-  (letter) => letter.normalize('NFD').charAt(0).toLowerCase(),
-);
+/** These have the singular of each word, too. */
+const nameFields = ['planName', 'issuer.text'];
 
-/** The id of an imported plan is that of its source between organisation and year, and that of CMS ends with a variant. */
-function hasId(id: string, org: string | undefined): Query {
-  if (!isCheapPattern(id)) {
-    const ids = org === undefined ? [id] : [id, `${org}:${id}`];
-    const longer = ids.flatMap((each) => [`${each}:`, `${each}-`]).map((planId) => ({ prefix: { planId } }));
-    return anyOf([{ terms: { planId: ids } }, ...longer]);
-  }
-  const owner = org === undefined ? '.*' : literal(org);
-  return matches('planId', `(${owner}:)?${literal(id)}((:|-).*)?`);
+/** Two letters are the beginning only of a name: `MI` is not Missouri. */
+const isShort = (word: string) => /^[a-z]{1,2}$/i.test(word);
+
+function hasWord(word: string): Query[] {
+  return isShort(word)
+    ? [nameIs(word, 'words'), ...nameFields.map((field) => nameHas(word, field))]
+    : [...hasJoined([word]), ...nameFields.map((field) => nameIs(word, field))];
 }
 
-const matches = (field: string, value: string): Query => ({
-  regexp: { [field]: { value, case_insensitive: true } },
-});
+/**
+ * Returns a word together with those before it, which a plan may have as one. The first of them needs no such help,
+ * because it is a beginning, unless it is short.
+ */
+function listRuns(words: readonly string[], at: number): string[][] {
+  if (at >= maxJoiningWords) return [];
+  const ending = Array.from({ length: Math.min(at, maxJoined - 1) }, (_, more) =>
+    words.slice(at - more - 1, at + 1),
+  );
+  const beginning = isShort(words[at] ?? '') ? [words.slice(at, at + 2)] : [];
+  return [...ending, ...beginning].filter((run) => run.length > 1 && run.join('').length <= maxJoinedLetters);
+}
 
-const literal = (text: string) => text.replaceAll(/[^\p{L}\p{N}]/gu, String.raw`\$&`);
+function hasJoined(run: readonly string[]): Query[] {
+  const joined = run.join('');
+  const asWord = { match_bool_prefix: { words: { query: joined, operator: 'and' as const } } };
+  // "Gold 3 $0" is not Gold 3000.
+  const joinsNumbers = /\d \d/.test(run.join(' '));
+  return [...(joinsNumbers ? [] : [asWord]), ...(beginsHiosId(joined) ? [{ prefix: { ids: joined } }] : [])];
+}
+
+/** The id of an imported plan goes on with the year, and that of CMS with a variant. */
+const hasId = (id: string): Query[] => [
+  { term: { ids: id } },
+  { prefix: { ids: `${id}:` } },
+  { prefix: { ids: `${id}-` } },
+];

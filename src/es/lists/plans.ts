@@ -1,5 +1,7 @@
-import type { Search } from '../client.ts';
-import { type Hits, type PageBounds, readHits } from '../pages.ts';
+import type { Query, Search } from '../client.ts';
+import { countEach, type Hits, type PageBounds, readHits } from '../pages.ts';
+import { readEarlierIndex } from './earlier-index.ts';
+import { countValues, type Facet, type FacetValue, readFacets, readValues } from './facets.ts';
 import { type PlanFilter, planClauses } from './plan-filter.ts';
 import { type PlanOrder, readPrice, toOrder } from './plan-order.ts';
 import { readServicePrices, type ServicePrice } from './service-price.ts';
@@ -33,14 +35,6 @@ export type PlanPlace = readonly (string | number | null)[];
 
 export type PlanPageBounds = PageBounds & { readonly after: PlanPlace | undefined };
 
-/** The fields whose values can be counted. */
-export type Facet = 'planYear' | 'state' | 'market' | 'metalLevel' | 'issuer' | 'planType';
-
-export interface FacetValue {
-  readonly value: string;
-  readonly count: number;
-}
-
 /** What to count in all matching plans, not only on one page. */
 export interface Counts {
   readonly total: boolean;
@@ -62,8 +56,9 @@ export interface FoundPlans {
   readonly counted: Counted;
 }
 
-/** Maximum number of values of a facet. */
-const maxValues = 50;
+/** Only a text is searched differently in an earlier index. */
+const readIndexFor = async (search: Search, { q, org }: PlanFilter, bounds: PageBounds) =>
+  q === undefined ? undefined : await readEarlierIndex(search, org, bounds);
 
 /** Finds at most `limit` plans after a position. Throws `Failure('unavailable')`, also after `timeoutMs`. */
 export async function findPlans(
@@ -74,9 +69,10 @@ export async function findPlans(
   counts: Counts,
 ): Promise<FoundPlans> {
   const { score, sort } = toOrder(order, filter);
+  const clauses = planClauses(filter, await readIndexFor(search, filter, bounds));
   const request = {
     index: search.names.plans,
-    query: { bool: { filter: planClauses(filter), ...(score !== undefined && { must: [score] }) } },
+    query: { bool: { filter: clauses, ...(score !== undefined && { must: [score] }) } },
     sort,
     ...(after !== undefined && { search_after: [...after] }),
     track_total_hits: counts.total,
@@ -99,7 +95,7 @@ export async function findPlans(
     items: plans,
     // Strings, numbers and null, by the fields of the sort.
     end: more ? (items.at(-1)?.sort as PlanPlace | undefined) : undefined,
-    counted: readCounts(counts, hits),
+    counted: await readCounts(search, request.query, counts, hits, bounds),
   };
 }
 
@@ -114,12 +110,13 @@ export async function findPlanIds(
   const ids = {
     terms: { field: 'objectId', size: Math.max(bounds.limit, 1), execution_hint: 'map' as const },
   };
+  const query = { bool: { filter: planClauses(filter, await readIndexFor(search, filter, bounds)) } };
   const hits = await readHits(
     search,
     { ...bounds, limit: 0 },
     {
       index: search.names.plans,
-      query: { bool: { filter: planClauses(filter) } },
+      query,
       track_total_hits: counts.total,
       aggs: { ids, ...countValues(counts.facets) },
       _source: false,
@@ -127,16 +124,20 @@ export async function findPlanIds(
   );
   return {
     ids: readValues(hits.aggregations?.['ids']).map(({ value }) => value),
-    counted: readCounts(counts, hits),
+    counted: await readCounts(search, query, counts, hits, bounds),
   };
 }
 
-function readCounts(counts: Counts, { total, aggregations }: Hits<unknown>): Counted {
+async function readCounts(
+  search: Search,
+  query: Query,
+  { total, facets }: Counts,
+  hits: Hits<unknown>,
+  bounds: PageBounds,
+): Promise<Counted> {
   return {
-    ...(counts.total && total !== undefined && { total }),
-    ...(counts.facets.length > 0 && {
-      facets: Object.fromEntries(counts.facets.map((facet) => [facet, readValues(aggregations?.[facet])])),
-    }),
+    ...(total && hits.total !== undefined && { total: hits.total }),
+    ...(facets.length > 0 && { facets: await readFacets(search, query, facets, hits, bounds) }),
   };
 }
 
@@ -148,19 +149,12 @@ export async function findUnmatched(
 ): Promise<Condition[]> {
   const { org } = filter;
   const names = (Object.keys(filter) as Condition[]).filter((name) => filter[name] !== undefined);
-  const aggs = Object.fromEntries(
-    ['org' as const, ...names].map((name) => {
-      return [name, { filter: { bool: { filter: planClauses({ org, [name]: filter[name] }) } } }];
-    }),
-  );
-  const { aggregations = {} } = await readHits(
-    search,
-    { ...bounds, limit: 0 },
-    { index: search.names.plans, aggs },
-  );
-  const found = aggregations as Partial<Record<Condition, { readonly doc_count: number }>>;
-  const unmatched = names.filter((name) => found[name]?.doc_count === 0);
-  return found.org?.doc_count === 0 ? ['org'] : unmatched;
+  const earlier = await readIndexFor(search, filter, bounds);
+  const alone = (name: Condition) => ({
+    bool: { filter: planClauses({ org, [name]: filter[name] }, earlier) },
+  });
+  const [all, ...counts] = await countEach(search, alone('org'), [alone('org'), ...names.map(alone)], bounds);
+  return all === 0 ? ['org'] : names.filter((_, at) => counts[at] === 0);
 }
 
 const summaryFields = [
@@ -175,17 +169,6 @@ const summaryFields = [
   'state',
   'metalLevel',
 ];
-
-const countValues = (facets: readonly Facet[]) =>
-  Object.fromEntries(facets.map((field) => [field, { terms: { field, size: maxValues } }]));
-
-function readValues(aggregation: unknown): FacetValue[] {
-  // The aggregation of `countValues`; none if the index lacks the field.
-  const { buckets = [] } = (aggregation ?? {}) as {
-    readonly buckets?: readonly { readonly key: string | number; readonly doc_count: number }[];
-  };
-  return buckets.map(({ key, doc_count: count }) => ({ value: String(key), count }));
-}
 
 interface Linked {
   readonly highlight?: { readonly name?: readonly string[] };

@@ -1,7 +1,8 @@
 import { Failure } from '../../lib/failure.ts';
 import type { Aggregation, Query, Search } from '../client.ts';
 import { searchDocuments } from '../search-documents.ts';
-import { anyOf, nameHas, nameIs, ofOrg, typeBeginsWith } from './clauses.ts';
+import { anyOf, nameHas, nameIs, ofListed, typeBeginsWith } from './clauses.ts';
+import { readEarlierIndex } from './earlier-index.ts';
 import { planHas } from './plan-names.ts';
 
 /** Names of services and types of plans, the most frequent ones first. */
@@ -67,7 +68,7 @@ const spoken: ReadonlyMap<string, string> = new Map([
   ['rx', 'drugs'],
 ]);
 
-/** Finds services and plans by a text from a search box; if none has it, those that are written similarly. */
+/** Finds services and plans by a text from a search box. */
 export async function findMeant(
   search: Search,
   text: string,
@@ -83,34 +84,21 @@ export async function findMeant(
     },
     planNames: { terms: { field: 'planName.keyword', size } },
   };
-  const find = async (clauses: readonly Query[]): Promise<Meant> => {
-    const { services, planNames } = await countValues(search, clauses, org, aggs, bounds);
-    return {
-      services: (services?.buckets ?? []).flatMap(({ key: code, names }) => {
-        const [first, ...others] = keys(names);
-        if (first === undefined) return [];
-        return code === '' ? [first, ...others].map((name) => ({ name })) : [{ code, name: first }];
-      }),
-      planNames: keys(planNames),
-    };
-  };
   const words = spoken.get(text.trim().toLowerCase());
+  const named = planHas(text, await readEarlierIndex(search, org, bounds));
   // Services have the id of their plan, too.
-  const plans = { bool: { filter: [{ term: { relation: 'plan' } }, planHas(text, org)] } };
-  const found = await find(words === undefined ? [nameHas(text), plans] : [nameIs(words)]);
-  if (found.services.length + found.planNames.length > 0) return found;
-  return await find([isSimilar('name', text), isSimilar('planName', text)]);
+  const plans = { bool: { filter: [{ term: { relation: 'plan' } }, named] } };
+  const clauses = words === undefined ? [nameHas(text), plans] : [nameIs(words)];
+  const { services, planNames } = await countValues(search, clauses, org, aggs, bounds);
+  return {
+    services: (services?.buckets ?? []).flatMap(({ key: code, names }) => {
+      const [first, ...others] = keys(names);
+      if (first === undefined) return [];
+      return code === '' ? [first, ...others].map((name) => ({ name })) : [{ code, name: first }];
+    }),
+    planNames: keys(planNames),
+  };
 }
-
-/**
- * Matches if each word is at most two typing errors from one of the field, and begins like it. The default rewrite keeps
- * only the 50 nearest words of the whole index, so words of other organizations would visibly displace the caller's.
- */
-const isSimilar = (field: string, query: string): Query => ({
-  match: {
-    [field]: { query, operator: 'and', fuzziness: 'AUTO', prefix_length: 1, fuzzy_rewrite: 'constant_score' },
-  },
-});
 
 /** Counts values in the documents that match one of the clauses. */
 async function countValues<Name extends string>(
@@ -120,13 +108,7 @@ async function countValues<Name extends string>(
   aggs: Readonly<Record<Name, Aggregation>>,
   { timeoutMs, signal }: Bounds,
 ): Promise<{ readonly [Key in Name]?: Buckets }> {
-  const query: Query = {
-    bool: {
-      filter: [...ofOrg(org), anyOf(clauses)],
-      // Lists do not find plans by benefits that they do not cover.
-      must_not: [{ term: { covered: false } }],
-    },
-  };
+  const query = ofListed(org, anyOf(clauses));
   const request = { query, size: 0, sort: [], aggs, trackTotalHits: false, timeoutMs, terminateAfter };
   const { aggregations, lacksShards } = await searchDocuments(search, request, undefined, signal);
   if (lacksShards)

@@ -16,6 +16,7 @@ import type { Person } from '../../plan/rating/household.ts';
 import type { Place } from '../../plan/rating/premium.ts';
 import type { Client, Context } from '../context.ts';
 import { findPlansByCost } from './by-cost.ts';
+import { findCorrection } from './meant.ts';
 
 export type ListOrder = PlanOrder | Cost;
 
@@ -36,12 +37,16 @@ interface ListRequest {
   readonly order: ListOrder;
   readonly page: PlanPageBounds;
   readonly counts: Counts;
+  /** Whether to try a text that finds nothing with its typos corrected. */
+  readonly corrects: boolean;
 }
 
 interface ListPage extends FoundPlans {
   readonly counted: Counted & {
     /** Whether a part of the county has other plans or prices. */
     readonly needsZipCode?: boolean;
+    /** The corrected text, if the page is for that. */
+    readonly meant?: string;
     /** If there are no plans at all: the conditions that none meets even alone. */
     readonly unmatched?: (keyof PlanFilter)[];
   };
@@ -57,6 +62,13 @@ export async function findPage(context: Context, request: ListRequest): Promise<
   const { items, end, counted } = isCost(order)
     ? await findPlansByCost(search, narrowed, { cost: order, priced }, page, counts)
     : await findPlans(search, narrowed, order, page, counts);
+  if (request.corrects && filter.q !== undefined && items.length === 0) {
+    const meant = await findCorrection(context, request.client, filter.q, filter.org);
+    if (meant !== undefined) {
+      const found = await findPage(context, { ...request, filter: { ...filter, q: meant }, corrects: false });
+      return { ...found, counted: { ...found.counted, meant } };
+    }
+  }
   const hasConditions = Object.values(narrowed).some((value) => value !== undefined);
   const isEmpty = after === undefined && items.length === 0 && hasConditions;
   return {

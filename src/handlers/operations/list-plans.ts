@@ -49,6 +49,7 @@ export const listPlans: Handlers<Context>['listPlans'] = async (request, context
     order: sort,
     page,
     counts,
+    corrects: include.includes('meant'),
   });
   await confirmComplete();
   const next = toNext('/v1/plans', query, end && encodeCursor(toList(sort), JSON.stringify(end)));
@@ -69,7 +70,10 @@ function toFilter(query: Given): PlanFilter {
     ...(given satisfies { readonly [Name in Exclude<keyof typeof given, keyof PlanFilter>]: never }),
     ...(planType !== undefined && { planType: [planType] }),
     ...(state !== undefined && { state: splitList('state', state).map(toCode) }),
-    ...(metalLevel !== undefined && { metalLevel: splitList('metalLevel', metalLevel) }),
+    // A facet's value may itself have a comma.
+    ...(metalLevel !== undefined && {
+      metalLevel: [...new Set([...metalLevel, ...splitList('metalLevel', metalLevel)])],
+    }),
   };
 }
 

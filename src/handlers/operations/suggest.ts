@@ -1,7 +1,8 @@
-import { findMeant, findSuggestions } from '../../es/lists/suggestions.ts';
+import { findMeant, findSuggestions, type Meant } from '../../es/lists/suggestions.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import { type Context, toCaller } from '../context.ts';
 import { acquireSlot } from '../limits.ts';
+import { findCorrection } from '../lists/meant.ts';
 
 /** How many spellings of each name are read. */
 const spellings = 5;
@@ -28,15 +29,25 @@ export const suggest: Handlers<Context>['suggest'] = async (request, context) =>
   const bounds = { size: spellings * limit, timeoutMs: context.searchTimeoutMs, signal };
   const org = caller.all ? undefined : caller.org;
   const confirmComplete = await context.refills.requireComplete(org);
-  const [{ serviceNames, planTypes }, meant] = await Promise.all([
+  const findDespiteTypos = async (): Promise<Meant & { readonly meant?: string }> => {
+    const found = await findMeant(context.search, prefix, org, bounds);
+    if (found.services.length + found.planNames.length > 0) return found;
+    const meant = await findCorrection(context, request, prefix, org);
+    return meant === undefined ? found : { ...(await findMeant(context.search, meant, org, bounds)), meant };
+  };
+  const [{ serviceNames, planTypes }, more] = await Promise.all([
     findSuggestions(context.search, prefix, org, bounds),
-    include.includes('meant') ? findMeant(context.search, prefix, org, bounds) : undefined,
+    include.includes('meant') ? findDespiteTypos() : undefined,
   ]);
   await confirmComplete();
   const body = {
     serviceNames: unite(serviceNames, limit),
     planTypes: unite(planTypes, limit),
-    ...(meant && { services: meant.services.slice(0, limit), planNames: unite(meant.planNames, limit) }),
+    ...(more && {
+      ...more,
+      services: more.services.slice(0, limit),
+      planNames: unite(more.planNames, limit),
+    }),
   };
   return { status: 200, headers: {}, body };
 };

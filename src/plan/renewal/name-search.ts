@@ -1,18 +1,10 @@
 /** Finds a plan by what its member knows: the insurer as people call it, the name on a card, or the ID. */
 import { toWords } from '../care/benefits.ts';
 import { splitVariant, toShownId } from '../id.ts';
+import { listOtherNames } from '../insurer-names.ts';
 import type { Quote } from '../types.ts';
 
 export type NamedPlan = NonNullable<Quote['previousPlans']>[number];
-
-/** What else people call an insurer, by its filed name. Many Blue Cross licensees file under another brand. */
-const otherNames: readonly (readonly [RegExp, string])[] = [
-  [
-    /blue|bcbs|anthem|carefirst|excellus|health advantage|highmark|hmo louisiana|hmsa|premera|regence|wellmark/i,
-    'BCBS Blue Cross Blue Shield BlueCross and BlueShield Cruz Azul',
-  ],
-  [/united ?health|\buhc\b/i, 'UHC United Health Care'],
-];
 
 /** Cards and filings add or omit these freely. */
 const fillers = new Set(
@@ -26,10 +18,7 @@ const split = (text: string): string[] =>
 function listNames({ objectId, planName = '', issuer = '', metalLevel = '' }: NamedPlan): string[] {
   const state = /^\d{5}([A-Z]{2})/.exec(toShownId(objectId))?.[1] ?? '';
   const initials = split(issuer).flatMap((word) => (word === 'and' || word === 'of' ? [] : word.charAt(0)));
-  const others = otherNames.flatMap(([filed, names]) =>
-    filed.test(issuer) ? [names, `${names.split(' ', 1)} ${state}`] : [],
-  );
-  return [planName, issuer, metalLevel, initials.join(''), ...others];
+  return [planName, issuer, metalLevel, initials.join(''), ...listOtherNames(issuer, state)];
 }
 
 /** Returns 1 for a whole word, less for a beginning, and otherwise 0. `MyBlue` and `My Blue` match each other. */

@@ -44,7 +44,7 @@ export function Empty(props: {
   const found = useLoaded(async (signal) => {
     const tried = ways.map(async (way) => {
       const other = toQuery({ ...way.without, cursor: '' }, query);
-      const request = { ...readSearch(other), include: ['total' as const], limit: 3 };
+      const request = { ...readSearch(other), include: ['total' as const, 'meant' as const], limit: 3 };
       const { items, total = 0 } = await listPlans(request, signal);
       return { ...way, items, total };
     });

@@ -53,7 +53,7 @@ export function SearchView({ query }: { readonly query: Query }) {
         </p>
       )}
       <Loaded of={found}>
-        {({ items, counts, next, unmatched }) => (
+        {({ items, counts, next, unmatched, meant }) => (
           <div class="find">
             <FilterSheet count={counted}>
               <Choices query={query} name="planYear" title="Year" counts={counts.planYear} />
@@ -75,6 +75,11 @@ export function SearchView({ query }: { readonly query: Query }) {
             </FilterSheet>
             <section aria-labelledby="count">
               <Interpretation query={query} />
+              {meant !== undefined && (
+                <p class="soft reading" role="status">
+                  Nothing matches “{readWords(shown)}”, so we searched for <b>{meant}</b>.
+                </p>
+              )}
               {total === 0 ? (
                 <Empty query={query} filters={filters} place={place} unmatched={unmatched} />
               ) : (
@@ -163,17 +168,19 @@ async function search(query: Query, signal: AbortSignal) {
   const parameters = readSearch(query);
   const cursor = query.getAll('cursor').at(-1);
   const request = { ...parameters, limit, ...(cursor !== undefined && { cursor }) };
-  const options = { include: ['plan' as const, 'total' as const], facets: [...facets] };
+  const options = { include: ['plan' as const, 'total' as const, 'meant' as const], facets: [...facets] };
   const list = (own: object) => listPlans({ ...request, ...options, ...own }, signal);
   // Checking more boxes in a group widens the search, so a group's counts ignore its own filter.
   const widened = facets.filter((name) => query.has(name));
   const [page, ...others] = await Promise.all([
     list({}),
-    ...widened.map((name) => list({ [name]: [], facets: [name], include: [], limit: 1, cursor: undefined })),
+    ...widened.map((name) =>
+      list({ [name]: [], facets: [name], include: ['meant'], limit: 1, cursor: undefined }),
+    ),
   ]);
-  const { items, total, unmatched = [], cursor: next } = page;
+  const { items, total, unmatched = [], cursor: next, meant } = page;
   const counts = Object.assign({}, page.facets, ...others.map((other) => other.facets));
-  return { query, items, total, unmatched, next, counts };
+  return { query, items, total, unmatched, next, counts, meant };
 }
 
 /** Says which service a misspelled or abbreviated text was matched to, and offers the alternatives. */

@@ -43,16 +43,17 @@ export async function toSearchSheets(query: Query, place: string): Promise<Sheet
   const all = service === undefined ? columns : [...columns, { title: service, value: prices }];
   const rows: Sheet['rows'][number][] = [];
   let cursor: string | undefined;
+  let meant: string | undefined;
   let total = 0;
   do {
     const page = await listPlans({
       ...readSearch(query),
-      include: ['plan', 'total'],
+      include: ['plan', 'total', 'meant'],
       limit: 20,
       ...(cursor !== undefined && { cursor }),
     });
     rows.push(...toSheet('', all, page.items).rows);
-    ({ cursor, total = 0 } = page);
+    ({ cursor, meant, total = 0 } = page);
   } while (cursor !== undefined && rows.length < maxDownloadedPlans);
 
   const filters = listFilters(query, readWords(query)).map(({ text }) => text);
@@ -64,7 +65,10 @@ export async function toSearchSheets(query: Query, place: string): Promise<Sheet
         ? `All ${count(rows.length, 'plan')} found`
         : `Only the first ${rows.length.toLocaleString('en-US')} of ${counted}. Add filters to get the others.`,
     ],
-    ['Search', [readWords(query), place, query.get('zipCode')].filter(Boolean).join(', ') || 'All plans'],
+    [
+      'Search',
+      [meant ?? readWords(query), place, query.get('zipCode')].filter(Boolean).join(', ') || 'All plans',
+    ],
     ['Filters', filters.join(', ') || 'None'],
     ['Variants', query.has('variant', 'all') ? 'All' : 'No cost-sharing reductions or off-exchange variants'],
     ['Sorted by', listSorts(query)[readSort(query)]],

@@ -1,0 +1,31 @@
+/** Which values a filter on a label accepts. Filters and facets both follow this. */
+import { toMetal } from '../../plan/kind.ts';
+import type { Query } from '../client.ts';
+import { anyOf, isCheapPattern } from './clauses.ts';
+
+/** Fields of which a filter lists the accepted values. */
+export const labels = ['planType', 'state', 'market', 'metalLevel', 'issuer'] as const;
+
+/** The maximum length of labels. Elasticsearch cannot ignore the case of a thousand letters. */
+const maxFolded = 255;
+
+const ignoresCase = (value: string) => value.length <= maxFolded && isCheapPattern(value);
+
+/** Matches a value whatever the case of its letters from A to Z; that of a long attribute counts. */
+export function hasLabel(field: string, wanted: string): Query {
+  const values =
+    field === 'metalLevel' && toKey(wanted) === 'bronze' ? [wanted, 'Expanded Bronze'] : [wanted];
+  return anyOf(
+    values.map((value) => ({ term: { [field]: { value, case_insensitive: ignoresCase(value) } } })),
+  );
+}
+
+/** Returns the values of a filter that list a plan with this label. */
+export function listFiltersFor(field: string, label: string): string[] {
+  const isExpanded = field === 'metalLevel' && toMetal(label) === 'bronze' && toKey(label) !== 'bronze';
+  return isExpanded ? [label, 'Bronze'] : [label];
+}
+
+/** Returns the same text for all spellings that `hasLabel` takes for one value. */
+export const toKey = (value: string): string =>
+  ignoresCase(value) ? value.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase()) : value;

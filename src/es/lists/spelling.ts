@@ -1,0 +1,72 @@
+/** Which words of a text may be typos, and what they stand for in a plan's names. */
+import { countTypos } from '../../plan/drugs/typed-word.ts';
+import { toState } from '../../plan/states.ts';
+import { maxJoined, splitWords } from '../words.ts';
+import { fold } from './clauses.ts';
+
+/** Returns the words that may be corrected. Numbers, IDs such as `LHT-100`, and states mean what they say. */
+export const listCorrectable = (text: string): string[] =>
+  text
+    .split(/\s+/)
+    .filter((part) => !hasDigit(part))
+    .flatMap(splitWords)
+    .filter((word) => /^[a-z]{3,32}$/.test(fold(word)) && toState(word) === undefined);
+
+const hasDigit = (text: string) => /\p{N}/u.test(text);
+
+/** As Elasticsearch's `AUTO`. */
+export const maxTypos = (word: string): number => (word.length < 6 ? 1 : 2);
+
+/**
+ * Replaces the mistyped words of a text by those of the candidate that comes closest. Returns undefined if none has all.
+ *
+ * @param candidates the names of each plan or service
+ */
+export function respell(
+  text: string,
+  mistyped: readonly string[],
+  candidates: readonly (readonly string[])[],
+): string | undefined {
+  const closest = findClosest(
+    candidates.map((names) => {
+      const runs = names.flatMap(listRuns);
+      const found = mistyped.map((word) =>
+        findClosest(runs.map((run) => ({ run, distance: measure(fold(word), run) }))),
+      );
+      return { found, distance: found.reduce((sum, each) => sum + (each?.distance ?? Infinity), 0) };
+    }),
+  );
+  if (closest === undefined) return undefined;
+  const correct = (word: string) => closest.found[mistyped.indexOf(word)]?.run.join(' ') ?? word;
+  return text.replaceAll(/\S+/g, (part) => {
+    const words = splitWords(part);
+    return !hasDigit(part) && words.some((word) => mistyped.includes(word))
+      ? words.map(correct).join(' ')
+      : part;
+  });
+}
+
+const findClosest = <Choice extends { readonly distance: number }>(choices: readonly Choice[]) =>
+  choices.filter(({ distance }) => distance < Infinity).sort((a, b) => a.distance - b.distance)[0];
+
+/** Returns the words of a name, alone and with those that follow. `BlueCross` counts as one word and as two. */
+function listRuns(name: string): string[][] {
+  return [...new Set([name, name.replaceAll(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ')])]
+    .map((each) => splitWords(fold(each)))
+    .flatMap((words) =>
+      words.flatMap((_, at) =>
+        Array.from({ length: maxJoined }, (_, more) => words.slice(at, at + more + 1)),
+      ),
+    )
+    .filter((run) => !run.some(hasDigit));
+}
+
+/** Fewer typos come first, then fewer words, and then the more similar length. */
+function measure(typed: string, run: readonly string[]): number {
+  const joined = run.join('');
+  const most = maxTypos(typed);
+  const difference = Math.abs(joined.length - typed.length);
+  // EPO is no typo for PPO.
+  if (joined.length <= 3 || difference > most) return Infinity;
+  return 100 * countTypos(typed, joined, most) + 10 * run.length + difference;
+}

@@ -1,0 +1,70 @@
+/**
+ * Corrects a text with the words of the caller's own plans. Elasticsearch's suggesters would offer those of all
+ * organizations, because they read only the index's dictionary.
+ */
+import type { Query, Search } from '../client.ts';
+import { countEach, type PageBounds, readHits } from '../pages.ts';
+import { anyOf, fold, nameHas, ofListed } from './clauses.ts';
+import { readEarlierIndex } from './earlier-index.ts';
+import { listWantedWords, planHas } from './plan-names.ts';
+import { listCorrectable, maxTypos, respell } from './spelling.ts';
+
+/** Each mistyped word costs a walk through the dictionary. */
+const maxMistyped = 4;
+const maxCandidates = 5;
+
+/** The names of a plan or a service. */
+type Names = Readonly<Record<string, string | readonly string[]>>;
+
+/**
+ * Returns the text with each word that no plan or service has replaced by a similar one. Returns undefined if it has no
+ * such words, or if nothing has similar ones together with the rest. Throws like `readHits`.
+ */
+export async function correctTypos(
+  search: Search,
+  text: string,
+  org: string | undefined,
+  bounds: Omit<PageBounds, 'limit'>,
+): Promise<string | undefined> {
+  const correctable = listCorrectable(text);
+  if (correctable.length === 0) return undefined;
+  const earlier = await readEarlierIndex(search, org, bounds);
+  const wanted = listWantedWords(text, earlier).map(({ word, inPlan }) => ({
+    word,
+    clause: anyOf([inPlan, nameHas(word)]),
+  }));
+  // The whole text may be an ID.
+  const clauses = [planHas(text, earlier), ...wanted.map(({ clause }) => clause)];
+  const [asWhole, ...counts] = await countEach(search, ofListed(org, anyOf(clauses)), clauses, bounds);
+  const mistyped = wanted.filter((_, at) => counts[at] === 0).map(({ word }) => word);
+  if (asWhole !== 0 || mistyped.length === 0 || mistyped.length > maxMistyped) return undefined;
+  if (!mistyped.every((word) => correctable.includes(word))) return undefined;
+
+  const fields = ['words', 'name', ...(earlier === undefined ? [] : ['planName'])];
+  const known = wanted.filter((_, at) => counts[at] !== 0).map(({ clause }) => clause);
+  const similar = mistyped.map((word) => isSimilar(fold(word), fields));
+  const { items } = await readHits<Names>(
+    search,
+    { ...bounds, limit: maxCandidates },
+    {
+      index: search.names.plans,
+      query: { bool: { filter: [ofListed(org, ...known)], must: similar } },
+      sort: ['_score', { objectId: 'asc' }],
+      _source: fields,
+    },
+  );
+  const candidates = items.map(({ _source: names = {} }) => fields.flatMap((field) => names[field] ?? []));
+  return respell(text, mistyped, candidates);
+}
+
+/**
+ * Matches similar words, with a higher score for one typo than for two. The default rewrite keeps only the 50 nearest
+ * words of the whole index, so those of other organizations would displace the caller's.
+ */
+function isSimilar(value: string, fields: readonly string[]): Query {
+  const within = (fuzziness: number) =>
+    anyOf(fields.map((field) => ({ fuzzy: { [field]: { value, fuzziness, rewrite: 'constant_score' } } })));
+  return anyOf(
+    Array.from({ length: maxTypos(value) }, (_, at) => ({ constant_score: { filter: within(at + 1) } })),
+  );
+}

@@ -1,0 +1,17 @@
+/**
+ * What else people call an insurer, by its filed name. Many Blue Cross licensees file under another brand. The search
+ * index has these names, so a change here needs a rebuild.
+ */
+export const otherNames: readonly (readonly [filed: RegExp, names: string])[] = [
+  [
+    /blue|bcbs|anthem|carefirst|excellus|health advantage|highmark|hmo louisiana|hmsa|premera|regence|wellmark/i,
+    'BCBS Blue Cross Blue Shield BlueCross and BlueShield Cruz Azul',
+  ],
+  [/united ?health|\buhc\b/i, 'UHC United Health Care'],
+];
+
+/** Returns an insurer's other names, and its short name with the state's code, as in BCBSTX. */
+export const listOtherNames = (issuer: string, state: string): string[] =>
+  otherNames.flatMap(([filed, names]) =>
+    filed.test(issuer) ? [names, `${names.split(' ', 1)} ${state}`] : [],
+  );

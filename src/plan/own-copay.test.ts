@@ -1,0 +1,14 @@
+import { expect, test } from 'bun:test';
+import { hasUnknownCopay } from './own-copay.ts';
+
+test.each([
+  ['benefits without prices', 'a:b:2026', 0, [{ covered: true }, { covered: false }], true],
+  ['an import without benefits', 'a:b:2026', 0, [], true],
+  ['a benefit at no charge', 'a:b:2026', 0, [{ covered: true, copay: 0 }], false],
+  ['only coinsurance', 'a:b:2026', 0, [{ covered: true, coinsurance: 0.2 }], false],
+  ['a stated copay', 'a:b:2026', 20, [{ covered: true }], false],
+  ['a stated 0', 'own', 0, [], false],
+  ['services of the older form', 'own', 0, undefined, false],
+])('whether the copay is unknown with %s', (_, objectId, copay, benefits, expected) => {
+  expect(hasUnknownCopay({ objectId, planCostShares: { copay }, benefits })).toBe(expected);
+});
