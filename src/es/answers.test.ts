@@ -62,6 +62,17 @@ test('suggestions never leave out a shard', async () => {
   await expect(finding).rejects.toMatchObject({ code: 'unavailable' });
 });
 
+test('a pattern that Lucene gives up on is the mistake of the client', async () => {
+  const error = {
+    type: 'query_shard_exception',
+    caused_by: { type: 'too_complex_to_determinize_exception' },
+  };
+  answer = { status: 400, body: { error } };
+  await expect(searchDocuments(search, request, undefined, signal)).rejects.toMatchObject({
+    code: 'malformed-parameter',
+  });
+});
+
 const item = (index: object) => ({ items: [{ index }] });
 
 test.each<[string, number, object, boolean]>([

@@ -13,6 +13,8 @@ export interface Fetch {
 /** A complete search in the live generation. */
 export interface DocumentSearch {
   readonly query: Query;
+  /** Number of hits to skip. */
+  readonly from?: number;
   readonly size: number;
   readonly sort: readonly SortClause[];
   /** Without it, hits have only their ids. */
@@ -109,6 +111,7 @@ export async function searchDocuments(
         // Sort values, as the index returned them.
         ...(page?.after !== undefined && { search_after: [...page.after] as string[] }),
         query,
+        ...(request.from !== undefined && { from: request.from }),
         size,
         sort: [...sort],
         ...(request.fetch ?? { _source: false }),

@@ -48,6 +48,10 @@ function asFailure(error: unknown): unknown {
       'The text has too many combinations of hyphenated words. Write them with spaces, or use fewer words.';
     return new Failure('malformed-parameter', detail, { cause: error });
   }
+  if (isTooComplex(error.body)) {
+    const detail = 'A wildcard or fuzzy text is too complex. Shorten it, or use fewer of * and ?.';
+    return new Failure('malformed-parameter', detail, { cause: error });
+  }
   const type = readType(error.body);
   // An answer without a type comes from a proxy, not from Elasticsearch.
   const isTemporary =
@@ -77,6 +81,10 @@ const toTypeReason = (type: string) => `elasticsearch: ${type}`;
  */
 const hasTooManyClauses = (body: unknown) =>
   /"type":"too_many_(nested_)?clauses"/.test(JSON.stringify(body ?? ''));
+
+/** Lucene limits the work of compiling a pattern. */
+const isTooComplex = (body: unknown) =>
+  /"type":"(too_complex_to_determinize|fuzzy_terms)_exception"/.test(JSON.stringify(body ?? ''));
 
 /** A search that failed on all shards; the root cause says whether the query or the cluster is at fault. */
 const searchFailed = 'search_phase_execution_exception';

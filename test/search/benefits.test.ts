@@ -116,7 +116,7 @@ test('only covered benefits are suggested', async () => {
   expect(serviceNames.toSorted()).toEqual(covered.map(({ name }) => name).toSorted());
 });
 
-test('benefits are hits only of searches that name their relation, or that nothing else can match', async () => {
+test('benefits are hits only of searches that ask for them', async () => {
   const named = { match: { name: suffix } };
   const search = async (query: object) => {
     const response = await call('POST', '/v1/search', { body: { query } });
@@ -126,7 +126,17 @@ test('benefits are hits only of searches that name their relation, or that nothi
   };
   const code = { term: { code: `visit-${suffix}` } };
   expect(await search(named)).toEqual([]);
-  expect(await search({ bool: { should: [named, code] } })).toEqual([]);
+  expect(await search({ bool: { should: [named, code] } })).toHaveLength(7);
+  expect(await search({ multi_match: { query: `visit-${suffix}`, fields: ['code', 'issuer'] } })).toEqual([
+    'benefit',
+  ]);
+  expect(await search({ bool: { must: named, must_not: code, should: code } })).toEqual([]);
+  for (const type of [{ terms: { objectType: ['benefit'] } }, { wildcard: { objectType: 'ben*' } }])
+    expect(await search({ bool: { must: [named, type] } })).toHaveLength(7);
+  const id = `${objectId}:visit`;
+  for (const byId of [{ ids: { values: [id] } }, { match: { _id: id } }, { terms: { objectId: [id] } }])
+    expect(await search({ bool: { should: [named, byId] } })).toEqual(['benefit']);
+  expect(await search({ prefix: { objectId } })).not.toContain('benefit');
   expect(await search({ bool: { must: named, filter: { term: { relation: 'benefit' } } } })).toHaveLength(7);
   expect(await search(code)).toEqual(['benefit']);
   expect(await search({ bool: { must: named, filter: { range: { coinsurance: { gt: 0 } } } } })).toEqual([

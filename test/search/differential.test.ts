@@ -41,9 +41,12 @@ interface Raw {
 
 /** Sends a request to Elasticsearch itself. */
 async function searchCopy({ sort = ['_score'], ...request }: SearchRequest) {
-  const body = JSON.stringify({ ...request, sort: [...sort, 'objectId'] }, (_, value) =>
-    typeof value === 'string' ? (relations[value] ?? value) : value,
-  );
+  const body = JSON.stringify({ ...request, sort: [...sort, 'objectId'] }, (_, value) => {
+    // All similar words match, with the same score.
+    if (value?.fuzziness !== undefined)
+      return { ...value, ['query' in value ? 'fuzzy_rewrite' : 'rewrite']: 'constant_score' };
+    return typeof value === 'string' ? (relations[value] ?? value) : value;
+  });
   // By the documentation of Elasticsearch's search API.
   const { hits, aggregations } = (await send('POST', `/${copy}/_search`, JSON.parse(body))) as {
     hits: { total: { value: number }; hits: { _id: string; _score: number | null }[] };
@@ -65,7 +68,7 @@ function toAggregations(raw: Raw): object | undefined {
 }
 
 function toAggregation(raw: Raw): object {
-  const { buckets, key, key_as_string: day, from, to, count, min, max, avg, sum } = raw;
+  const { buckets, key, key_as_string: day, from, to, count, min, max, avg, sum, value } = raw;
   return {
     from,
     to,
@@ -74,6 +77,7 @@ function toAggregation(raw: Raw): object {
     max,
     avg,
     sum,
+    value,
     // Days are milliseconds here.
     key: day === undefined ? key : new Date(Number(key)).toISOString().slice(0, 10),
     docCount: raw['doc_count'],
@@ -98,6 +102,7 @@ function randomRequest(random: Random): SearchRequest {
   return {
     query: randomQuery(random, world.vocabulary),
     size: 100,
+    ...(random.chance(0.2) && { from: random.integer(0, 20) }),
     ...(sort !== undefined && { sort }),
     ...(random.chance(0.5) && { aggs: randomAggregations(random, world.vocabulary) }),
     track_total_hits: true,

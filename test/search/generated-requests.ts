@@ -90,6 +90,7 @@ function randomLeaf(random: Random, { ids, orgs, names, words: known }: Vocabula
       { _org: random.pick(orgs) },
       { objectType: random.pick(objectTypes) },
       { planType: random.pick(planTypes) },
+      { attributes: `focus:${random.pick(known)}` },
       { 'name.keyword': random.pick(names) },
     ]);
   const wrapped = (fields: Record<string, unknown>, name: string) =>
@@ -104,6 +105,13 @@ function randomLeaf(random: Random, { ids, orgs, names, words: known }: Vocabula
     [random.pick(['lt', 'lte'])]: pick(),
     ...boost,
   });
+  const changed = (word: string, sign: string) =>
+    [...word].with(random.integer(0, word.length - 1), sign).join('');
+  const fuzzy = {
+    fuzziness: random.pick([0, 1, '2', 'AUTO']),
+    prefix_length: random.integer(0, 1),
+    ...boost,
+  };
   const kinds: (() => object)[] = [
     () => ({ match_all: boost }),
     () => ({ match: wrapped({ name: text() }, 'query') }),
@@ -128,6 +136,15 @@ function randomLeaf(random: Random, { ids, orgs, names, words: known }: Vocabula
     () => ({ exists: { field: random.pick(['name', 'copay', 'planType', 'creationDate', 'name.keyword']) } }),
     () => ({ prefix: wrapped({ objectId: random.pick(ids).slice(0, 12) }, 'value') }),
     () => ({ prefix: wrapped({ planType: random.pick(['in', 'out', 'x']) }, 'value') }),
+    () => ({ wildcard: wrapped({ name: changed(random.pick(known), random.pick(['*', '?'])) }, 'value') }),
+    () => ({ wildcard: { planType: { value: '*network', case_insensitive: random.chance(0.5) } } }),
+    () => ({ fuzzy: { name: { value: changed(random.pick(known), 'x'), ...fuzzy } } }),
+    () =>
+      random.pick([
+        { match: { name: { query: changed(text(), 'x'), operator: random.pick(['or', 'and']), ...fuzzy } } },
+        { match: { planType: { query: changed(random.pick(planTypes), 'x'), ...fuzzy } } },
+        { multi_match: { query: changed(text(), 'x'), fields: ['name', 'planType'], ...fuzzy } },
+      ]),
     () => ({ ids: { values: [random.pick(ids), random.pick(ids)], ...boost } }),
     () => ({ parent_id: { type: random.pick(children), id: random.pick(ids), ...boost } }),
   ];
@@ -192,8 +209,18 @@ export function randomAggregations(
     () => ({ children: { type: random.pick(children) } }),
     () => ({ parent: { type: random.pick(children) } }),
   ];
+  const metrics: (() => object)[] = [
+    () => ({
+      [random.pick(['stats', 'avg', 'min', 'max', 'sum'])]: { field: random.pick(['copay', 'deductible']) },
+    }),
+    () => ({ value_count: { field: random.pick(['copay', 'planType', 'attributes', 'relation']) } }),
+    // In two levels of buckets, it could exceed their limit.
+    ...(levels > 0
+      ? [() => ({ cardinality: { field: random.pick(['copay', 'planId', 'creationDate']) } })]
+      : []),
+  ];
   const one = (): object => {
-    if (levels === 0 || random.chance(0.2)) return { stats: { field: random.pick(['copay', 'deductible']) } };
+    if (levels === 0 || random.chance(0.2)) return random.pick(metrics)();
     return random.chance(0.5)
       ? { ...random.pick(buckets)(), ...inner(levels - 1) }
       : { ...random.pick(single)(), ...inner(levels - 1) };

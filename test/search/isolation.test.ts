@@ -1,37 +1,56 @@
 import { expect, test } from 'bun:test';
 import { authorize, call } from '../support/planbase.ts';
-import { unique } from '../support/plans.ts';
 import { createPlans } from '../support/searchable.ts';
 import { makeOrg } from './own-org.ts';
 
 test('words of another organization do not displace similar words and completions', async () => {
   const [ours, theirs] = [await makeOrg(), await makeOrg()];
-  const typed = `q${unique()}xx`;
-  const [twoErrors, completed] = [`${typed.slice(0, -2)}zz`, `${typed}9zzzz`];
+  const [twoErrors, completed] = ['quillwozz', 'quillwortzzzz'];
   await createPlans(
-    [ours.plan('similar', { planName: twoErrors }), ours.plan('completed', { planName: completed })],
+    [
+      ours.plan('similar', { planName: twoErrors, attributes: { tier: 'ours' } }),
+      ours.plan('completed', { planName: completed }),
+    ],
     ours.headers,
   );
-  const get = async (path: string) => (await call('GET', path, { headers: ours.headers })).json();
+  const { headers } = ours;
+  const get = async (path: string) => (await call('GET', path, { headers })).json();
+  const search = async (body: object) => (await call('POST', '/v1/search', { headers, body })).json();
+  const find = async (query: object) =>
+    (await search({ query })).hits.map(({ source, score }) => [source.planName, score]);
   const ask = async () => ({
-    similar: (await get(`/v1/suggestions?include=meant&prefix=${typed.slice(0, -1)}y`)).planNames,
-    completed: (await get(`/v1/suggestions?include=meant&prefix=${typed}`)).planNames,
-    listed: (await get(`/v1/plans?q=${typed}`)).items.map(({ planName }) => planName),
+    similar: (await get('/v1/suggestions?include=meant&prefix=quillwory')).planNames,
+    completed: (await get('/v1/suggestions?include=meant&prefix=quillwort')).planNames,
+    listed: (await get('/v1/plans?q=quillwort')).items.map(({ planName }) => planName),
+    meant: (await get('/v1/plans?include=meant&q=quillwory')).meant,
+    fuzzy: await find({ fuzzy: { planName: 'quillwory' } }),
+    match: await find({ match: { planName: { query: 'Quillwors', fuzziness: 'AUTO' } } }),
+    wildcard: await find({ wildcard: { planName: 'quillwor*' } }),
+    tiers: (await search({ aggs: { a: { terms: { field: 'attributes.tier' } } } })).aggregations.a,
   });
-  const expected = { similar: [twoErrors], completed: [completed], listed: [completed] };
+  const expected = {
+    similar: [twoErrors],
+    completed: [completed],
+    listed: [completed],
+    meant: twoErrors,
+    fuzzy: [[twoErrors, 1]],
+    match: [[twoErrors, 1]],
+    wildcard: [[completed, 1]],
+    tiers: { buckets: [{ key: 'ours', docCount: 1 }], otherDocCount: 0 },
+  };
   expect(await ask()).toEqual(expected);
 
-  // More than 50 words on each shard that are nearer to what is typed, or come earlier in the alphabet.
-  const signs = [...'abcdefghijklmnopqrtuvw012345678'];
-  const stem = typed.slice(0, -2);
-  const words = signs.flatMap((sign) => [
-    `${stem}x${sign}`,
-    `${stem}${sign}y`,
-    `${typed}0${sign}`,
-    `${typed}1${sign}`,
-  ]);
-  const names = [words.slice(0, 62).join(' '), words.slice(62).join(' ')];
-  const plans = Array.from({ length: 40 }, (_, i) => theirs.plan(`p${i}`, { planName: names[i % 2] }));
+  // 2,704 words, many of which are nearer to what is typed, or come earlier in the alphabet.
+  const letters = [...'abcdefghijklmnopqrstuvwxyz'];
+  const names = ['quillwo', 'quillwor', 'quillwort', 'quillwory'].flatMap((stem) =>
+    letters.map((first) => letters.map((second) => stem + first + second).join(' ')),
+  );
+  const plans = Array.from({ length: names.length / 2 }, (_, i) =>
+    theirs.plan(`p${i}`, {
+      planName: names.slice(2 * i, 2 * i + 2).join(' '),
+      attributes: { tier: 'theirs' },
+    }),
+  );
   await createPlans(plans, theirs.headers);
   expect(await ask()).toEqual(expected);
 });

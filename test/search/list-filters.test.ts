@@ -243,3 +243,27 @@ test('suggestions name what somebody may mean, also with a typing error', async 
   expect((await suggest(name, '1')).services).toEqual([{ code, name }]);
   expect((await suggest('PCP')).services).toContainEqual({ code, name });
 });
+
+test.each([
+  [{ term: { 'attributes.hsaEligible': 'Yes' } }, 2],
+  [{ term: { 'attributes.tier': 1 } }, 1],
+  [{ match: { 'attributes.hsaEligible': 'No' } }, 3],
+  [{ terms: { 'attributes.tier': ['0', '4', 'No'] } }, 2],
+  [{ prefix: { 'attributes.hiosPlanId': '12345TX' } }, 2],
+  [{ wildcard: { 'attributes.hiosPlanId': '*-00' } }, 1],
+  [{ fuzzy: { 'attributes.hsaEligible': 'Yas' } }, 2],
+  [{ fuzzy: { 'attributes.hsaEligibl': 'Yes' } }, 0],
+  [{ fuzzy: { 'attributes.tier': '1' } }, 1],
+  [{ exists: { field: 'attributes.variant' } }, 2],
+])('a search for %j finds %d plans', async (clause, count) => {
+  const { hits } = await toResult(adminToken, {
+    query: { bool: { filter: [{ term: { issuer } }, clause] } },
+  });
+  expect(hits).toHaveLength(count);
+});
+
+test('an aggregation of an attribute has only its values', async () => {
+  const aggs = { hsa: { terms: { field: 'attributes.hsaEligible', size: 1 } } };
+  const { aggregations } = await toResult(adminToken, { query: { term: { issuer } }, aggs });
+  expect(aggregations).toEqual({ hsa: { buckets: [{ key: 'No', docCount: 3 }], otherDocCount: 2 } });
+});

@@ -23,6 +23,7 @@ export function randomPlan(random: Random, org: string, prefix: string, ownWord:
     ...base('plan'),
     planType: random.pick(planTypes),
     creationDate: random.pick(dates),
+    attributes: { focus: random.pick([...words, ownWord]) },
     planCostShares: share(),
     linkedPlanServices: Array.from({ length: random.integer(0, 3) }, () => ({
       linkedService: { ...base('service'), name: name() },

@@ -62,7 +62,7 @@ const rejected: readonly (readonly [pointer: string, body: unknown])[] = [
   ['/_source/0', { _source: ['*'] }],
   ['/query/multi_match/fields/0', { query: { multi_match: { query: 'a', fields: ['na*'] } } }],
   ['/query/multi_match/fields/0', { query: { multi_match: { query: 'a', fields: ['name^9'] } } }],
-  ['/query/match/name/fuzziness', { query: { match: { name: { query: 'a', fuzziness: 2 } } } }],
+  ['/query/match/name/fuzziness', { query: { match: { name: { query: 'a', fuzziness: 3 } } } }],
   ['/query/match/name/analyzer', { query: { match: { name: { query: 'a', analyzer: 'x' } } } }],
   // Structure and types.
   ['/query', { query: {} }],
@@ -103,7 +103,39 @@ const rejected: readonly (readonly [pointer: string, body: unknown])[] = [
   // Hits without benefits, which alone have this field.
   ['/aggs/a/terms', { aggs: { a: { terms: { field: 'code' } } } }],
   ['/aggs/a/terms/missing', { aggs: { a: { terms: { field: 'planYear', missing: 'none' } } } }],
+  ['/query/term/attributes.a*', { query: { term: { 'attributes.a*': 'x' } } }],
+  ['/aggs/a/terms/field', { aggs: { a: { terms: { field: 'attributes..*' } } } }],
+  ['/aggs/a/terms/missing', { aggs: { a: { terms: { field: 'attributes.a', missing: 'none' } } } }],
+  ['/aggs/a/avg', { aggs: { a: { avg: { field: 'coinsurance' } } } }],
+  ['/aggs/a/aggs', { aggs: { a: { max: { field: 'copay' }, aggs: stats(1) } } }],
+  ['/query/match/_id', { query: { match: { _id: { query: 'a', fuzziness: 1 } } } }],
+  [
+    '/query/multi_match/query',
+    { query: { multi_match: { query: 'a', fields: ['name'], type: 'phrase', fuzziness: 1 } } },
+  ],
+  ['/from', { from: 1, paged: true }],
   // Costs.
+  ['/from', { from: 9_901 }],
+  ['/query/wildcard/name', { query: { wildcard: { name: '*a????????' } } }],
+  ['/query/fuzzy/name', { query: { fuzzy: { name: 'a'.repeat(65) } } }],
+  ['/query/fuzzy/issuer', { query: { fuzzy: { issuer: 'абвгдежзиклмн' } } }],
+  [
+    '/query/bool/should/10/fuzzy/name',
+    { query: { bool: { should: many(11).map((name) => ({ fuzzy: { name } })) } } },
+  ],
+  [
+    '/query/multi_match/query',
+    {
+      query: {
+        multi_match: { query: 'a'.repeat(51), fields: ['name', 'planName', 'issuer', 'code'], fuzziness: 1 },
+      },
+    },
+  ],
+  ['/query/prefix/attributes.a', { query: { prefix: { 'attributes.a': 'a'.repeat(999) } } }],
+  [
+    '/aggs/a/aggs/b/cardinality',
+    { aggs: { a: { ...histogram(1, 500), aggs: { b: { cardinality: { field: 'copay' } } } } } },
+  ],
   ['/query/terms/objectId', { query: { terms: { objectId: many(1_001) } } }],
   [
     '/query/bool/should/2/terms/objectId',
@@ -169,6 +201,8 @@ test.each<[string, object]>([
   ['levels of clauses', { query: nested(7) }],
   ['clauses', { query: { bool: { should: many(99).map(() => ({ match_all: {} })) } } }],
   ['values', { query: { terms: { objectId: many(1_000) } } }],
+  ['skipped hits', { from: 9_900, size: 100 }],
+  ['wildcards', { query: { wildcard: { name: '*a???????' } } }],
   ['levels of aggregations', { aggs: filters(5) }],
   [
     'hits and inner hits',
@@ -187,6 +221,8 @@ test('an error lists the allowed values', async () => {
   expect(clause?.detail).toContain('match, match_phrase, multi_match, term, terms, range');
   const [field] = await readErrors({ query: { range: { name: { gte: 1 } } } });
   expect(field?.detail).toContain('revision, creationDate, planYear');
+  const [grouped] = await readErrors({ aggs: { a: { terms: { field: 'name' } } } });
+  expect(grouped?.detail).toContain('"name.keyword"');
   const [relation] = await readErrors({
     query: { has_parent: { parent_type: 'service', query: { match_all: {} } } },
   });

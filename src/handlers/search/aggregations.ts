@@ -1,15 +1,20 @@
 import type { Aggregation, Query } from '../../es/client.ts';
+import { needsBenefits } from './benefits.ts';
 import { toBuckets, toDay } from './bucket-bounds.ts';
 import { type Compilation, member, type Schemas, searchBounds } from './compilation.ts';
-import { isOnlyOfBenefits, readType } from './fields.ts';
+import { isOnlyOfBenefits, readType, toIndexed } from './fields.ts';
 import { checkNumber } from './leaves.ts';
-import { compileQuery, needsBenefits } from './queries.ts';
+import { compileQuery } from './queries.ts';
 
 type Given = Schemas['SearchAggregation'];
+
+/** Aggregations whose result is one `value`. */
+const singleValued = ['avg', 'min', 'max', 'sum', 'value_count', 'cardinality'] as const;
 
 const kinds = [
   'terms',
   'stats',
+  ...singleValued,
   'percentiles',
   'range',
   'histogram',
@@ -81,10 +86,9 @@ function compileAggregation(to: Compilation, given: Given, place: Place): Aggreg
       `is nested too deeply: at most ${searchBounds.bucketLevels} levels may have several buckets`,
     );
   const within = place.within * (buckets ?? 1);
-  // Percentiles keep up to 64 KB of values for each bucket that they are in.
-  if (given.stats === undefined)
-    to.use('buckets', at, given.percentiles === undefined ? within : 10 * within);
-  if (!place.isJoined && isOfBenefits(given)) to.needBenefits(at);
+  // These two keep up to 64 KB of values for each bucket that they are in.
+  if (kind === 'percentiles' || kind === 'cardinality') to.use('buckets', at, 10 * within);
+  else if (findMetric(given) === undefined) to.use('buckets', at, within);
   const inner = readInner(to, given, {
     at: member(place.at, 'aggs'),
     level: place.level + 1,
@@ -92,23 +96,29 @@ function compileAggregation(to: Compilation, given: Given, place: Place): Aggreg
     within,
     isJoined: place.isJoined || given.children !== undefined || given.parent !== undefined,
   });
-  return build(to, given, at, inner);
+  const built = build(to, given, at, inner);
+  if (!place.isJoined && isOfBenefits(given, built)) to.needBenefits(at);
+  return built;
 }
 
-function readInner(
-  to: Compilation,
-  { aggs, stats, percentiles }: Given,
-  place: Place,
-): Record<string, Aggregation> | undefined {
+export const findSingleValued = (given: Given) => singleValued.find((kind) => given[kind] !== undefined);
+
+/** Returns the options of an aggregation that has no buckets. */
+function findMetric(given: Given): { readonly field: string } | undefined {
+  return given[findSingleValued(given) ?? 'stats'] ?? given.percentiles;
+}
+
+function readInner(to: Compilation, given: Given, place: Place): Record<string, Aggregation> | undefined {
+  const { aggs } = given;
   if (aggs === undefined || Object.keys(aggs).length === 0) return undefined;
-  if (stats !== undefined || percentiles !== undefined)
-    to.fault(place.at, 'is not allowed in stats and percentiles, which have no buckets');
+  if (findMetric(given) !== undefined)
+    to.fault(place.at, 'is not allowed in an aggregation that has no buckets');
   return compileAggregations(to, aggs, place);
 }
 
 /** Whether the aggregation has results only if benefits are among the hits. */
-function isOfBenefits({ terms, stats, percentiles, range, histogram, filter }: Given): boolean {
-  const { field } = terms ?? stats ?? percentiles ?? range ?? histogram ?? {};
+function isOfBenefits(given: Given, { filter }: Aggregation): boolean {
+  const { field } = given.terms ?? given.range ?? given.histogram ?? findMetric(given) ?? {};
   return field === undefined ? filter !== undefined && needsBenefits(filter) : isOnlyOfBenefits(field);
 }
 
@@ -121,7 +131,10 @@ function build(
   const aggs = inner === undefined ? {} : { aggs: inner };
   const { terms, stats, percentiles, range, histogram, date_histogram, filter, children, parent } = given;
   if (terms !== undefined) {
-    const { field, size = 10, order } = terms;
+    const { size = 10, order } = terms;
+    const { field, prefix } = toIndexed(terms.field);
+    if (prefix !== '' && terms.missing !== undefined)
+      to.fault(member(at, 'missing'), 'is not supported for an attribute; count those with a filter instead');
     const format = readType(field) === 'date' ? { format: dayFormat } : {};
     // Depth first would also create inner buckets for values that are dropped in the end.
     const mode = inner === undefined ? {} : { collect_mode: 'breadth_first' as const };
@@ -129,6 +142,8 @@ function build(
       terms: {
         field,
         size,
+        // An attribute's name has no special characters.
+        ...(prefix !== '' && { include: `${prefix}.*` }),
         ...format,
         ...mode,
         ...(order !== undefined && { order: toOrder(order) }),
@@ -137,6 +152,12 @@ function build(
       ...aggs,
     };
   }
+  if (given.cardinality !== undefined)
+    return {
+      cardinality: { field: given.cardinality.field, precision_threshold: searchBounds.countedValues },
+    };
+  const single = findSingleValued(given);
+  if (single !== undefined) return { [single]: { field: given[single]?.field } };
   if (stats !== undefined) return { stats: { field: stats.field } };
   if (percentiles !== undefined) {
     const { field, percents = defaultPercents } = percentiles;

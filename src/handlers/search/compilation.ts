@@ -1,8 +1,10 @@
 import type { Query } from '../../es/client.ts';
+import { anyOf } from '../../es/lists/clauses.ts';
 import { escapeStep } from '../../plan/document/tree.ts';
 import type { components } from '../../routes/generated/types.ts';
 import type { Fault } from '../../routes/generated/validators.js';
 import type { Caller } from '../../store/commit.ts';
+import { findWantedBenefits, needsChildren } from './benefits.ts';
 import { allRelations, toRelation } from './fields.ts';
 
 /** Schemas of the contract. */
@@ -16,6 +18,14 @@ export const searchBounds = {
   values: 1_000,
   /** Characters of all analysed texts, times the fields that are searched for each. A character is at most one term. */
   characters: 1_000,
+  /** Wildcard and fuzzy clauses, and their bytes, times the fields that are searched for each. */
+  patterns: 10,
+  patternBytes: 200,
+  /** Bytes of one such clause, and the `*` and `?` among them. */
+  onePatternBytes: 64,
+  wildcards: 8,
+  /** Distinct values up to which `cardinality` is close to exact. */
+  countedValues: 3_000,
   /** Buckets of all aggregations, and of one histogram. */
   buckets: 5_000,
   histogramBuckets: 1_000,
@@ -47,6 +57,8 @@ const shared = {
   clauses: 'clauses in a search',
   values: 'values in all terms and ids of a search',
   characters: 'characters of text in a search',
+  patterns: 'wildcard and fuzzy clauses in a search',
+  patternBytes: 'bytes in the wildcard and fuzzy clauses of a search',
   buckets: 'buckets in a search',
   aggregations: 'aggregations in a search',
 } as const;
@@ -62,7 +74,15 @@ export class Compilation {
   readonly visible: Query | undefined;
   readonly faults: Fault[] = [];
   readonly inner = new Map<string, InnerHits>();
-  readonly #used = { clauses: 0, values: 0, characters: 0, buckets: 0, aggregations: 0 };
+  readonly #used = {
+    clauses: 0,
+    values: 0,
+    characters: 0,
+    patterns: 0,
+    patternBytes: 0,
+    buckets: 0,
+    aggregations: 0,
+  };
   #hasBenefits = false;
   readonly #ofBenefits: string[] = [];
 
@@ -87,13 +107,16 @@ export class Compilation {
   }
 
   /**
-   * Restricts the outermost query. Benefits are hits only if the search names their relation, or nothing else can match:
-   * clients that were written before there were benefits know no such hits. If hits need children, none is a benefit
-   * anyway, and the search is faster without them.
+   * Restricts the outermost query. Benefits are hits only if the search names their relation or asks for them otherwise.
+   * If hits need children, none is a benefit anyway, and the search is faster without them.
    */
-  scopeHits(query: Query, needs: { readonly benefits: boolean; readonly children: boolean }): Query {
-    const hasBenefits = this.#hasBenefits || needs.benefits;
-    if (hasBenefits && !needs.children) return this.scope(query);
+  scopeHits(query: Query): Query {
+    const wanted = this.#hasBenefits ? 'all' : findWantedBenefits(query);
+    const hasBenefits = wanted === 'all' || wanted.length > 0;
+    if (hasBenefits && !needsChildren(query)) {
+      if (wanted === 'all') return this.scope(query);
+      return this.scope({ bool: { must: [query], filter: [anyOf([withoutBenefits, ...wanted])] } });
+    }
     const detail =
       'needs benefits, which are not among the hits: add {"term":{"relation":"benefit"}} to the query';
     if (!hasBenefits) for (const at of this.#ofBenefits) this.fault(at, detail);

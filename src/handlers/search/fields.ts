@@ -10,9 +10,10 @@ interface Definition {
   readonly fields?: Readonly<Record<string, Definition>>;
 }
 
-/** Fields of every document that are not annotated in the contract. */
+/** Fields that are not annotated in the contract. */
 const own: readonly (readonly [string, FieldType])[] = [
   ['_id', 'keyword'],
+  ['attributes', 'keyword'],
   ['planId', 'keyword'],
   ['relation', 'keyword'],
   ['revision', 'long'],
@@ -55,9 +56,17 @@ const benefitFields = new Set(
 /** Whether only benefits have the field. */
 export const isOnlyOfBenefits = (field: string): boolean => benefitFields.has(field);
 
+/** Returns where the index has a field's values. Those of `attributes.NAME` are in `attributes`, after `NAME:`. */
+export function toIndexed(name: string): { readonly field: string; readonly prefix: string } {
+  const [field, attribute] = name.split('.');
+  return field === 'attributes' && attribute !== undefined
+    ? { field, prefix: `${attribute}:` }
+    : { field: name, prefix: '' };
+}
+
 /** Returns the type of a field that the contract allows. */
 export function readType(field: string): FieldType {
-  const type = types.get(field);
+  const type = types.get(toIndexed(field).field);
   if (type === undefined) throw new Error(`the index has no field ${field}`);
   return type;
 }

@@ -1,6 +1,7 @@
 import type { Query } from '../../es/client.ts';
 import { type Compilation, member, type Schemas } from './compilation.ts';
-import { readType } from './fields.ts';
+import { readType, toIndexed } from './fields.ts';
+import { toFuzzy, toFuzzyMatch, toWildcard } from './patterns.ts';
 
 /*
  * Clauses without inner clauses. Each is rebuilt from known members of the request, so nothing else can reach
@@ -8,7 +9,11 @@ import { readType } from './fields.ts';
  */
 
 type Value = string | number | boolean;
-type Options = { readonly [name: string]: unknown; readonly boost?: number };
+type Options = {
+  readonly [name: string]: unknown;
+  readonly boost?: number;
+  readonly fuzziness?: Schemas['Fuzziness'];
+};
 
 const integerBounds: Readonly<Record<string, number>> = {
   integer: 2 ** 31 - 1,
@@ -18,9 +23,16 @@ const integerBounds: Readonly<Record<string, number>> = {
 export function compileMatch(to: Compilation, clause: Schemas['MatchClause'], at: string): Query {
   const [field, given] = onlyEntry(clause);
   const { value: text, options } = readValue(given, 'query');
-  if (readType(field) !== 'text') return toTerm(to, field, text, options, member(at, field));
+  const { fuzziness } = options;
   const query = String(text);
-  to.use('characters', member(at, field), query.length);
+  const place = member(at, field);
+  if (readType(field) !== 'text') {
+    if (fuzziness === undefined) return toTerm(to, field, text, options, place);
+    return toFuzzy(to, field, { ...options, value: query }, place);
+  }
+  to.use('characters', place, query.length);
+  if (fuzziness !== undefined)
+    return toFuzzyMatch(to, { ...options, query, fields: [field], fuzziness }, place);
   const operator = options['operator'] === 'and' ? 'and' : 'or';
   return { match: { [field]: { query, operator, ...readBoost(options) } } };
 }
@@ -34,8 +46,9 @@ export function compileMatchPhrase(to: Compilation, clause: Schemas['MatchPhrase
 }
 
 export function compileMultiMatch(to: Compilation, clause: Schemas['MultiMatchClause'], at: string): Query {
-  const { query, fields, type = 'best_fields', operator = 'or' } = clause;
+  const { query, fields, type = 'best_fields', operator = 'or', fuzziness } = clause;
   to.use('characters', member(at, 'query'), query.length * fields.length);
+  if (fuzziness !== undefined) return toFuzzyMatch(to, { ...clause, fuzziness }, member(at, 'query'));
   // Elasticsearch rejects an operator for phrases, whose words must all match anyway.
   const words = type === 'phrase' ? {} : { operator };
   return { multi_match: { query, fields: [...new Set(fields)], type, ...words, ...readBoost(clause) } };
@@ -52,9 +65,10 @@ export function compileTerms(to: Compilation, clause: Schemas['TermsClause'], at
   // The contract's schema: a list of values.
   const values = given as readonly Value[];
   to.use('values', member(at, field), values.length);
-  for (const [index, value] of values.entries())
-    checkNumber(to, field, value, member(member(at, field), index));
-  return { terms: { [field]: [...values] } };
+  const indexed = values.map((value, index) =>
+    toIndexedValue(to, field, value, member(member(at, field), index)),
+  );
+  return { terms: { [toIndexed(field).field]: indexed } };
 }
 
 export function compileRange(to: Compilation, clause: Schemas['RangeClause'], at: string): Query {
@@ -80,11 +94,33 @@ export function compileRange(to: Compilation, clause: Schemas['RangeClause'], at
 const maxPrefixBytes = 1_000;
 
 export function compilePrefix(to: Compilation, clause: Schemas['PrefixClause'], at: string): Query {
+  const [name, given] = onlyEntry(clause);
+  const { value, options } = readValue(given, 'value');
+  const { field, prefix } = toIndexed(name);
+  const maxBytes = maxPrefixBytes - prefix.length;
+  if (Buffer.byteLength(String(value)) > maxBytes)
+    to.fault(member(at, name), `must be at most ${maxBytes} bytes in UTF-8`);
+  return { prefix: { [field]: { value: prefix + value, ...readBoost(options) } } };
+}
+
+export function compileWildcard(to: Compilation, clause: Schemas['WildcardClause'], at: string): Query {
   const [field, given] = onlyEntry(clause);
   const { value, options } = readValue(given, 'value');
-  if (Buffer.byteLength(String(value)) > maxPrefixBytes)
-    to.fault(member(at, field), `must be at most ${maxPrefixBytes} bytes in UTF-8`);
-  return { prefix: { [field]: { value: String(value), ...readBoost(options) } } };
+  return toWildcard(to, field, { ...options, value: String(value) }, member(at, field));
+}
+
+export function compileFuzzy(to: Compilation, clause: Schemas['FuzzyClause'], at: string): Query {
+  const [field, given] = onlyEntry(clause);
+  const { value, options } = readValue(given, 'value');
+  return toFuzzy(to, field, { ...options, value: String(value) }, member(at, field));
+}
+
+export function compileExists(clause: Schemas['ExistsClause']): Query {
+  const { field, prefix } = toIndexed(clause.field);
+  const boost = readBoost(clause);
+  return prefix === ''
+    ? { exists: { field, ...boost } }
+    : { prefix: { [field]: { value: prefix, ...boost } } };
 }
 
 export function compileIds(to: Compilation, { values, boost }: Schemas['IdsClause'], at: string): Query {
@@ -102,9 +138,18 @@ export function readBoost({ boost }: { readonly boost?: number | undefined }): {
 }
 
 function toTerm(to: Compilation, field: string, given: Value, options: Options, at: string): Query {
+  const value = toIndexedValue(to, field, given, at);
+  return { term: { [toIndexed(field).field]: { value, ...readBoost(options) } } };
+}
+
+/** Checks an exact value, and returns it as the index has it. */
+function toIndexedValue(to: Compilation, field: string, given: Value, at: string): Value {
   checkNumber(to, field, given, at);
-  const value = field === 'relation' ? to.relation(String(given)) : given;
-  return { term: { [field]: { value, ...readBoost(options) } } };
+  // The type of benefits is also the name of their relation.
+  if (field === 'relation' || (field === 'objectType' && given === 'benefit'))
+    return to.relation(String(given));
+  const { prefix } = toIndexed(field);
+  return prefix === '' ? given : prefix + given;
 }
 
 /** Elasticsearch rejects numbers that an integer's type cannot hold. */

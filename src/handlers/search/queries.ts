@@ -1,8 +1,9 @@
 import type { Query, QueryInnerHits } from '../../es/client.ts';
 import { type Compilation, member, type Schemas, searchBounds } from './compilation.ts';
-import { isOnlyOfBenefits } from './fields.ts';
 import { measureHit } from './hit-size.ts';
 import {
+  compileExists,
+  compileFuzzy,
   compileIds,
   compileMatch,
   compileMatchPhrase,
@@ -12,6 +13,7 @@ import {
   compileRange,
   compileTerm,
   compileTerms,
+  compileWildcard,
   readBoost,
 } from './leaves.ts';
 import { compileFetch, compileHighlight, compileSort } from './result-options.ts';
@@ -45,10 +47,12 @@ export function compileQuery(to: Compilation, clause: Schemas['SearchQuery'], pl
   if (terms !== undefined) return compileTerms(to, terms, at);
   if (range !== undefined) return compileRange(to, range, at);
   if (prefix !== undefined) return compilePrefix(to, prefix, at);
-  if (exists !== undefined) return { exists: { field: exists.field, ...readBoost(exists) } };
+  if (exists !== undefined) return compileExists(exists);
   if (ids !== undefined) return compileIds(to, ids, at);
   if (bool !== undefined) return compileBool(to, bool, { ...place, at });
-  const { has_child, has_parent, parent_id, match_all } = clause;
+  const { wildcard, fuzzy, has_child, has_parent, parent_id, match_all } = clause;
+  if (wildcard !== undefined) return compileWildcard(to, wildcard, at);
+  if (fuzzy !== undefined) return compileFuzzy(to, fuzzy, at);
   if (has_child !== undefined) return compileHasChild(to, has_child, { ...place, at });
   if (has_parent !== undefined) return compileHasParent(to, has_parent, { ...place, at });
   if (parent_id !== undefined) return compileParentId(to, parent_id);
@@ -156,29 +160,4 @@ function compileInnerHits(
     ignore_unmapped: true,
     ...(highlight !== undefined && { highlight: compileHighlight(highlight) }),
   };
-}
-
-/** Whether only benefits can match, because the clause requires a field that nothing else has. */
-export function needsBenefits(clause: Schemas['SearchQuery']): boolean {
-  const { bool, exists, multi_match, match, match_phrase, term, terms, range, prefix } = clause;
-  if (bool !== undefined) {
-    const { should = [], minimum_should_match } = bool;
-    const required = listRequired(bool);
-    const choices = [should].flat() as Schemas['SearchQuery'][];
-    const least = minimum_should_match ?? (required.length === 0 ? 1 : 0);
-    return required.some(needsBenefits) || (least > 0 && choices.length > 0 && choices.every(needsBenefits));
-  }
-  const named = match ?? match_phrase ?? term ?? terms ?? range ?? prefix ?? {};
-  const fields = exists === undefined ? (multi_match?.fields ?? Object.keys(named)) : [exists.field];
-  return fields.length > 0 && fields.every(isOnlyOfBenefits);
-}
-
-/** Whether only objects with children can match, which benefits are not. */
-export function needsChildren({ has_child, bool }: Schemas['SearchQuery']): boolean {
-  return has_child !== undefined || (bool !== undefined && listRequired(bool).some(needsChildren));
-}
-
-/** Returns the clauses that every hit must match. */
-function listRequired({ must = [], filter = [] }: Schemas['BoolClause']): Schemas['SearchQuery'][] {
-  return [must, filter].flat() as Schemas['SearchQuery'][];
 }

@@ -2,7 +2,7 @@ import type { DocumentSearch } from '../../es/search-documents.ts';
 import { compileAggregations } from './aggregations.ts';
 import { type Compilation, type Schemas, searchBounds } from './compilation.ts';
 import { measureHit } from './hit-size.ts';
-import { compileQuery, needsBenefits, needsChildren } from './queries.ts';
+import { compileQuery } from './queries.ts';
 import { compileFetch, compileHighlight, compileSort } from './result-options.ts';
 
 /** Default number of hits. */
@@ -25,14 +25,17 @@ export function compileSearch(
   timeoutMs: number,
   isFirst: boolean,
 ): DocumentSearch {
-  const { query = { match_all: {} }, sort, aggs, highlight, paged, cursor } = request;
+  const { query = { match_all: {} }, from = 0, sort, aggs, highlight, paged, cursor } = request;
   const size = readSize(request);
   const compiled = compileQuery(to, query, { at: '/query', depth: 1, noInnerHits: undefined });
   checkHits(to, size, measureHit(request));
   const aggregations = aggs === undefined ? undefined : compileAggregations(to, aggs);
   const isPaged = paged === true || cursor !== undefined;
+  if (isPaged && from > 0)
+    to.fault('/from', 'must not be combined with paged or cursor; use one way of paging');
   return {
-    query: to.scopeHits(compiled, { benefits: needsBenefits(query), children: needsChildren(query) }),
+    query: to.scopeHits(compiled),
+    ...(from > 0 && { from }),
     // One more shows whether another page follows.
     size: isPaged && size > 0 ? size + 1 : size,
     sort: compileSort(sort),

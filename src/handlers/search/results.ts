@@ -1,9 +1,9 @@
 import { joinField } from '../../es/generated/mapping.ts';
 import type { RawHit, RawHits } from '../../es/search-documents.ts';
 import { entityTag } from '../revision-names.ts';
-import { visiblePart } from './aggregations.ts';
-import type { InnerHits, Schemas } from './compilation.ts';
-import { parentFields, readType, sourceFields } from './fields.ts';
+import { findSingleValued, visiblePart } from './aggregations.ts';
+import { type InnerHits, type Schemas, searchBounds } from './compilation.ts';
+import { parentFields, readType, sourceFields, toIndexed } from './fields.ts';
 import { toSortValues } from './result-options.ts';
 
 /** Options for the conversion of hits. */
@@ -78,6 +78,7 @@ type Bucket = Schemas['SearchBucket'];
 /** An aggregation or a bucket of Elasticsearch, with the inner aggregations by name. */
 interface Raw {
   readonly [name: string]: unknown;
+  readonly value?: number | null;
   readonly doc_count?: number;
   readonly sum_other_doc_count?: number;
   readonly buckets?: readonly RawBucket[];
@@ -107,6 +108,11 @@ export function toAggregationResults(
 
 function toAggregationResult(given: Given, raw: Raw): Result {
   if (given.stats !== undefined) return toStats(raw);
+  if (findSingleValued(given) !== undefined) {
+    const { value = null } = raw;
+    const isEstimate = given.cardinality !== undefined && Number(value) > searchBounds.countedValues;
+    return { value, ...(isEstimate && { isEstimate }) };
+  }
   if (given.percentiles !== undefined) {
     // The documented shape with `keyed: false`.
     const { values } = raw as unknown as { values: { key: number; value: number | null }[] };
@@ -140,7 +146,9 @@ function toBucket(given: Given, bucket: RawBucket): Bucket {
 /** Elasticsearch returns days as milliseconds, and booleans as numbers. */
 function toKey({ terms, date_histogram }: Given, { key, key_as_string }: RawBucket): Bucket['key'] {
   if (date_histogram !== undefined) return key_as_string ?? key;
-  const type = terms === undefined ? undefined : readType(terms.field);
+  if (terms === undefined) return key;
+  const type = readType(terms.field);
+  if (type === 'keyword') return String(key).slice(toIndexed(terms.field).prefix.length);
   if (type === 'date') return key_as_string ?? key;
   return type === 'boolean' ? key_as_string === 'true' : key;
 }

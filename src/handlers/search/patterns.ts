@@ -1,0 +1,80 @@
+/** Clauses that compare a pattern with the index's dictionary, which all organizations share. */
+import type { Query } from '../../es/client.ts';
+import { isCheapPattern, maxNonAscii, withoutAccents } from '../../es/lists/clauses.ts';
+import { type Compilation, type Schemas, searchBounds } from './compilation.ts';
+import { readType, toIndexed } from './fields.ts';
+
+/**
+ * The default for fuzzy clauses keeps only the 50 nearest words of the dictionary, so those of other organizations would
+ * displace the caller's.
+ */
+const rewrite = 'constant_score';
+
+interface FuzzyMatch extends Omit<Schemas['MultiMatchClause'], 'fields'> {
+  readonly fields: readonly string[];
+  readonly fuzziness: Schemas['Fuzziness'];
+}
+
+export function toWildcard(
+  to: Compilation,
+  name: string,
+  options: Schemas['WildcardOptions'],
+  at: string,
+): Query {
+  const { value, case_insensitive = false, boost = 1 } = options;
+  checkPattern(to, value, at);
+  // After a `*`, each `?` can double the states of Lucene's automaton.
+  if ((value.match(/[*?]/g)?.length ?? 0) > searchBounds.wildcards)
+    to.fault(at, `must have at most ${searchBounds.wildcards} of * and ?`);
+  const { field, prefix } = toIndexed(name);
+  return { wildcard: { [field]: { value: prefix + value, case_insensitive, boost } } };
+}
+
+export function toFuzzy(to: Compilation, name: string, options: Schemas['FuzzyOptions'], at: string): Query {
+  const { value, fuzziness = 'AUTO', prefix_length = 0, transpositions = true, boost = 1 } = options;
+  if (name === '_id') to.fault(at, 'cannot be fuzzy; use objectId instead');
+  checkPattern(to, value, at);
+  const { field, prefix } = toIndexed(name);
+  // An attribute's name must be exact, and does not count toward the length.
+  const auto = `AUTO:${prefix.length + 3},${prefix.length + 6}`;
+  return {
+    fuzzy: {
+      [field]: {
+        value: prefix + value,
+        fuzziness: `${fuzziness}`.toUpperCase() === 'AUTO' ? auto : fuzziness,
+        prefix_length: prefix.length + prefix_length,
+        transpositions,
+        rewrite,
+        boost,
+      },
+    },
+  };
+}
+
+/** Matches the words of a text despite typos. */
+export function toFuzzyMatch(to: Compilation, clause: FuzzyMatch, at: string): Query {
+  const { query, type = 'best_fields', operator = 'or', fuzziness, prefix_length = 0, boost = 1 } = clause;
+  const fields = [...new Set(clause.fields)];
+  if (type === 'phrase') to.fault(at, 'cannot be a fuzzy phrase; remove either fuzziness or type');
+  checkPattern(to, query, at, fields.length);
+  const match = { query, fields, type, operator, fuzziness, prefix_length, fuzzy_rewrite: rewrite, boost };
+  const texts = fields.filter((field) => readType(field) === 'text');
+  if (texts.length === 0 || !/s\b/i.test(query)) return { multi_match: match };
+  // The index's analyzer adds the singular of `drgs`, and Elasticsearch never applies fuzziness to a word with two forms.
+  const asTyped = { ...match, query: withoutAccents(query), fields: texts, analyzer: 'standard' };
+  return { dis_max: { queries: [{ multi_match: match }, { multi_match: asTyped }] } };
+}
+
+/** Elasticsearch compiles each pattern on each shard, without a timeout. */
+function checkPattern(to: Compilation, text: string, at: string, fields = 1): void {
+  const bytes = Buffer.byteLength(text);
+  to.use('patterns', at, fields);
+  to.use('patternBytes', at, fields * bytes);
+  if (bytes > searchBounds.onePatternBytes)
+    to.fault(
+      at,
+      `must be at most ${searchBounds.onePatternBytes} bytes of UTF-8 in a wildcard or fuzzy clause`,
+    );
+  if (!isCheapPattern(text))
+    to.fault(at, `must have at most ${maxNonAscii} distinct characters outside of ASCII`);
+}
