@@ -103,7 +103,7 @@ paths:
           in: query
           style: form
           explode: true
-          description: Only plans at this metal level.
+          description: Only plans at this metal level. `Bronze` includes Expanded Bronze.
           schema: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/Words' } }
         - name: issuer
           in: query
@@ -184,10 +184,11 @@ paths:
         - name: q
           in: query
           description: >-
-            Search text, as typed into a search box. A plan matches if its name and insurer contain all of the words, if
-            it covers a service whose name contains them, if its type starts with the text, or if the text is its ID,
-            including the ID in the imported file. The last word may be incomplete. Case is ignored. Adds `highlights`
-            to each plan.
+            Search text, as typed into a search box. A plan matches if each word is in its name, insurer, type, metal
+            level, or state, or begins its HIOS ID. These words match whether joined or apart, and insurers also match
+            by short names such as BCBS. A plan also matches if it covers a service whose name contains the words, or if
+            the text is its ID, including the ID in the imported file. The last word may be incomplete. Case is ignored.
+            Adds `highlights` to each plan.
           schema: { $ref: '#/components/schemas/Words' }
         - name: copayMin
           in: query
@@ -195,7 +196,7 @@ paths:
           schema: { $ref: '#/components/schemas/Amount' }
         - name: copayMax
           in: query
-          description: Maximum copay of the plan itself, not of its services.
+          description: Maximum copay of the plan itself, not of its services. A copay of 0 is unknown, and does not match, if none of the plan's benefits has a price.
           schema: { $ref: '#/components/schemas/Amount' }
           example: 23
         - name: deductibleMin
@@ -268,15 +269,16 @@ paths:
           description: >-
             `total` adds the exact number of matching plans. `plan` adds the full plan to each item, as `getPlan`
             returns it, and caps `limit` at 20. The full plan may be newer than the index, and is absent if it has since
-            been deleted.
-          schema: { type: array, maxItems: 2, items: { type: string, enum: [plan, total] } }
+            been deleted. With `meant`, a `q` that finds nothing is tried with its typos corrected.
+          schema: { type: array, maxItems: 3, items: { type: string, enum: [plan, total, meant] } }
         - name: facets
           in: query
           style: form
           explode: true
           description: >-
             Adds the 50 most frequent values of these fields among the matching plans, with their counts. Repeat the
-            parameter for several fields.
+            parameter for several fields. Each count is what the filter of the same name lists: values that differ only
+            in case are one, and Expanded Bronze also counts as Bronze.
           schema:
             type: array
             maxItems: 6
@@ -392,8 +394,8 @@ paths:
           style: form
           explode: true
           description: >-
-            `meant` adds `services` and `planNames`, for use in a search box. If nothing contains the text, they list
-            similar spellings. Abbreviations such as PCP match the service they stand for.
+            `meant` adds `services` and `planNames`, for use in a search box. If nothing contains the text, its typos
+            are corrected. Abbreviations such as PCP match the service they stand for.
           schema: { type: array, maxItems: 1, items: { type: string, enum: [meant] } }
       responses:
         '200':
@@ -3951,6 +3953,7 @@ components:
           items: { $ref: '#/components/schemas/PlanSummary' }
         cursor: { $ref: '#/components/schemas/NextCursor' }
         total: { type: integer, format: int64, minimum: 0, description: The total number of matching plans. Only with `include=total`. }
+        meant: { $ref: '#/components/schemas/MeantText' }
         unmatched:
           type: array
           description: >-
@@ -3976,6 +3979,12 @@ components:
             metalLevel: { $ref: '#/components/schemas/FacetValues' }
             issuer: { $ref: '#/components/schemas/FacetValues' }
             planType: { $ref: '#/components/schemas/FacetValues' }
+    MeantText:
+      type: string
+      description: >-
+        Only with `include=meant`, if the text had typos: the corrected text, which was searched for instead. Numbers
+        and IDs are never corrected.
+      example: blue shield
     NextCursor:
       type: string
       description: The `cursor` for the next page. Send it with the same request. Absent on the last page.
@@ -4049,9 +4058,10 @@ components:
               name: { type: string, example: Primary care visit }
         planNames:
           type: array
-          description: Only with `include=meant`. Names of plans that `q` finds by their name, insurer or ID.
+          description: Only with `include=meant`. Names of plans that `q` finds, other than by a service.
           maxItems: 20
           items: { type: string, example: UHC Gold Standard }
+        meant: { $ref: '#/components/schemas/MeantText' }
     PlanSummary:
       type: object
       additionalProperties: false
@@ -4650,12 +4660,15 @@ components:
       description: >-
         A search in a subset of the Elasticsearch query DSL. Limits: 8 levels of clauses, 100 clauses, 1,000 values in
         `terms` and `ids`, 1,000 characters of search text (multiplied by the number of fields in `multi_match`), and
-        5,000 aggregation buckets.
+        5,000 aggregation buckets. Up to 10 clauses may be wildcard or fuzzy, with 64 bytes each and 200 in all.
+        A plan's custom attribute is the field `attributes.NAME`, and is compared as text. `attributes` has them all,
+        as `NAME:VALUE`.
       additionalProperties: false
       example: { query: { match: { _id: 12xvxc345ssdsds-508 } } }
       properties:
         query: { $ref: '#/components/schemas/SearchQuery' }
         size: { type: integer, minimum: 0, maximum: 100, description: Maximum number of hits. Defaults to 10. }
+        from: { type: integer, minimum: 0, maximum: 9900, description: 'Number of hits to skip. To go further, use `paged` instead.' }
         sort: { $ref: '#/components/schemas/SearchSort' }
         aggs: { $ref: '#/components/schemas/SearchAggregations' }
         highlight: { $ref: '#/components/schemas/SearchHighlight' }
@@ -4693,6 +4706,8 @@ components:
         range: { $ref: '#/components/schemas/RangeClause' }
         exists: { $ref: '#/components/schemas/ExistsClause' }
         prefix: { $ref: '#/components/schemas/PrefixClause' }
+        wildcard: { $ref: '#/components/schemas/WildcardClause' }
+        fuzzy: { $ref: '#/components/schemas/FuzzyClause' }
         ids: { $ref: '#/components/schemas/IdsClause' }
         bool: { $ref: '#/components/schemas/BoolClause' }
         has_child: { $ref: '#/components/schemas/HasChildClause' }
@@ -4720,11 +4735,19 @@ components:
       additionalProperties: false
       minProperties: 1
       maxProperties: 1
+      # TypeScript clients apply this to every field, so it must allow all their values.
+      patternProperties:
+        '^attributes\.[A-Za-z][A-Za-z0-9_-]{0,63}$':
+          anyOf:
+            - { title: a string, $ref: '#/components/schemas/MatchWords' }
+            - { title: a number, $ref: '#/components/schemas/MatchNumber' }
+            - { title: a boolean, $ref: '#/components/schemas/MatchFlag' }
       x-index-properties:
-        { also: { _id: MatchWhole, planId: MatchWhole }, keyword: MatchWhole, text: MatchWords, number: MatchNumber,
+        { also: { _id: MatchWhole, planId: MatchWhole, attributes: MatchWhole }, keyword: MatchWhole, text: MatchWords, number: MatchNumber,
           date: MatchDate, boolean: MatchFlag }
       properties: { _id: { $ref: '#/components/schemas/MatchWhole' },
           planId: { $ref: '#/components/schemas/MatchWhole' },
+          attributes: { $ref: '#/components/schemas/MatchWhole' },
           _org: { $ref: '#/components/schemas/MatchWhole' },
           objectId: { $ref: '#/components/schemas/MatchWhole' },
           objectType: { $ref: '#/components/schemas/MatchWhole' },
@@ -4770,6 +4793,8 @@ components:
         query: { $ref: '#/components/schemas/SearchText' }
         operator: { type: string, enum: [or, and], description: Defaults to `or`. }
         boost: { $ref: '#/components/schemas/Boost' }
+        fuzziness: { $ref: '#/components/schemas/Fuzziness' }
+        prefix_length: { $ref: '#/components/schemas/PrefixLength' }
     MatchWhole:
       anyOf:
         - { title: a string, type: string, minLength: 1, maxLength: 1000, pattern: '^[^\uD800-\uDFFF]*$' }
@@ -4781,6 +4806,8 @@ components:
       properties:
         query: { $ref: '#/components/schemas/SearchText' }
         boost: { $ref: '#/components/schemas/Boost' }
+        fuzziness: { $ref: '#/components/schemas/Fuzziness' }
+        prefix_length: { $ref: '#/components/schemas/PrefixLength' }
     MatchNumber:
       anyOf:
         - { title: a number, type: number, format: double }
@@ -4850,17 +4877,26 @@ components:
         type: { type: string, enum: [best_fields, most_fields, phrase], description: Defaults to `best_fields`. }
         operator: { type: string, enum: [or, and], description: Defaults to `or`. }
         boost: { $ref: '#/components/schemas/Boost' }
+        fuzziness: { $ref: '#/components/schemas/Fuzziness' }
+        prefix_length: { $ref: '#/components/schemas/PrefixLength' }
     TermClause:
       type: object
       description: Matches an exact value.
       additionalProperties: false
       minProperties: 1
       maxProperties: 1
+      patternProperties:
+        '^attributes\.[A-Za-z][A-Za-z0-9_-]{0,63}$':
+          anyOf:
+            - { title: a string, $ref: '#/components/schemas/TermText' }
+            - { title: a number, $ref: '#/components/schemas/TermNumber' }
+            - { title: a boolean, $ref: '#/components/schemas/TermFlag' }
       x-index-properties:
-        { also: { _id: TermText, planId: TermText, relation: TermRelation, revision: TermNumber }, keyword: TermText,
+        { also: { _id: TermText, planId: TermText, attributes: TermText, relation: TermRelation, revision: TermNumber }, keyword: TermText,
           number: TermNumber, date: TermDate, boolean: TermFlag }
       properties: { _id: { $ref: '#/components/schemas/TermText' },
           planId: { $ref: '#/components/schemas/TermText' },
+          attributes: { $ref: '#/components/schemas/TermText' },
           relation: { $ref: '#/components/schemas/TermRelation' },
           revision: { $ref: '#/components/schemas/TermNumber' },
           _org: { $ref: '#/components/schemas/TermText' },
@@ -4955,10 +4991,16 @@ components:
       additionalProperties: false
       minProperties: 1
       maxProperties: 1
+      patternProperties:
+        '^attributes\.[A-Za-z][A-Za-z0-9_-]{0,63}$':
+          anyOf:
+            - { title: a list of strings, $ref: '#/components/schemas/TermsText' }
+            - { title: a list of numbers, $ref: '#/components/schemas/TermsNumber' }
       x-index-properties:
-        { also: { _id: TermsText, planId: TermsText }, keyword: TermsText, number: TermsNumber, date: TermsDate }
+        { also: { _id: TermsText, planId: TermsText, attributes: TermsText }, keyword: TermsText, number: TermsNumber, date: TermsDate }
       properties: { _id: { $ref: '#/components/schemas/TermsText' },
           planId: { $ref: '#/components/schemas/TermsText' },
+          attributes: { $ref: '#/components/schemas/TermsText' },
           _org: { $ref: '#/components/schemas/TermsText' },
           objectId: { $ref: '#/components/schemas/TermsText' },
           objectType: { $ref: '#/components/schemas/TermsText' },
@@ -5058,7 +5100,10 @@ components:
       additionalProperties: false
       required: [field]
       properties:
-        field: { $ref: '#/components/schemas/AnyField' }
+        field:
+          anyOf:
+            - { title: a field, $ref: '#/components/schemas/AnyField' }
+            - { title: attributes.NAME, $ref: '#/components/schemas/AttributeField' }
         boost: { $ref: '#/components/schemas/Boost' }
     PrefixClause:
       type: object
@@ -5066,8 +5111,10 @@ components:
       additionalProperties: false
       minProperties: 1
       maxProperties: 1
-      x-index-properties: { also: { planId: TermText }, keyword: TermText }
+      patternProperties: { '^attributes\.[A-Za-z][A-Za-z0-9_-]{0,63}$': { $ref: '#/components/schemas/TermText' } }
+      x-index-properties: { also: { planId: TermText, attributes: TermText }, keyword: TermText }
       properties: { planId: { $ref: '#/components/schemas/TermText' },
+          attributes: { $ref: '#/components/schemas/TermText' },
           _org: { $ref: '#/components/schemas/TermText' },
           objectId: { $ref: '#/components/schemas/TermText' },
           objectType: { $ref: '#/components/schemas/TermText' },
@@ -5080,6 +5127,96 @@ components:
           name.keyword: { $ref: '#/components/schemas/TermText' },
           code: { $ref: '#/components/schemas/TermText' },
           deductibleApplies: { $ref: '#/components/schemas/TermText' } }
+    WildcardClause:
+      type: object
+      description: >-
+        Matches values, or words of a text field, by a pattern: `*` stands for any characters, and `?` for one. A pattern
+        has at most eight of them. The words of a text field are in lowercase.
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      patternProperties: { '^attributes\.[A-Za-z][A-Za-z0-9_-]{0,63}$': { $ref: '#/components/schemas/WildcardText' } }
+      x-index-properties: { also: { planId: WildcardText, attributes: WildcardText }, keyword: WildcardText, text: WildcardText }
+      properties: { planId: { $ref: '#/components/schemas/WildcardText' },
+          attributes: { $ref: '#/components/schemas/WildcardText' },
+          _org: { $ref: '#/components/schemas/WildcardText' },
+          objectId: { $ref: '#/components/schemas/WildcardText' },
+          objectType: { $ref: '#/components/schemas/WildcardText' },
+          planType: { $ref: '#/components/schemas/WildcardText' },
+          planName: { $ref: '#/components/schemas/WildcardText' },
+          planName.keyword: { $ref: '#/components/schemas/WildcardText' },
+          issuer: { $ref: '#/components/schemas/WildcardText' },
+          state: { $ref: '#/components/schemas/WildcardText' },
+          market: { $ref: '#/components/schemas/WildcardText' },
+          metalLevel: { $ref: '#/components/schemas/WildcardText' },
+          name: { $ref: '#/components/schemas/WildcardText' },
+          name.keyword: { $ref: '#/components/schemas/WildcardText' },
+          code: { $ref: '#/components/schemas/WildcardText' },
+          deductibleApplies: { $ref: '#/components/schemas/WildcardText' } }
+    WildcardText:
+      anyOf:
+        - { title: a string, $ref: '#/components/schemas/SearchText' }
+        - { title: an object with value, $ref: '#/components/schemas/WildcardOptions' }
+    WildcardOptions:
+      type: object
+      additionalProperties: false
+      required: [value]
+      properties:
+        value: { $ref: '#/components/schemas/SearchText' }
+        case_insensitive: { type: boolean, description: Defaults to false. }
+        boost: { $ref: '#/components/schemas/Boost' }
+    FuzzyClause:
+      type: object
+      description: >-
+        Matches similar values, or similar words of a text field, which are in lowercase. `fuzziness` defaults to `AUTO`.
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      patternProperties: { '^attributes\.[A-Za-z][A-Za-z0-9_-]{0,63}$': { $ref: '#/components/schemas/FuzzyText' } }
+      x-index-properties: { also: { planId: FuzzyText, attributes: FuzzyText }, keyword: FuzzyText, text: FuzzyText }
+      properties: { planId: { $ref: '#/components/schemas/FuzzyText' },
+          attributes: { $ref: '#/components/schemas/FuzzyText' },
+          _org: { $ref: '#/components/schemas/FuzzyText' },
+          objectId: { $ref: '#/components/schemas/FuzzyText' },
+          objectType: { $ref: '#/components/schemas/FuzzyText' },
+          planType: { $ref: '#/components/schemas/FuzzyText' },
+          planName: { $ref: '#/components/schemas/FuzzyText' },
+          planName.keyword: { $ref: '#/components/schemas/FuzzyText' },
+          issuer: { $ref: '#/components/schemas/FuzzyText' },
+          state: { $ref: '#/components/schemas/FuzzyText' },
+          market: { $ref: '#/components/schemas/FuzzyText' },
+          metalLevel: { $ref: '#/components/schemas/FuzzyText' },
+          name: { $ref: '#/components/schemas/FuzzyText' },
+          name.keyword: { $ref: '#/components/schemas/FuzzyText' },
+          code: { $ref: '#/components/schemas/FuzzyText' },
+          deductibleApplies: { $ref: '#/components/schemas/FuzzyText' } }
+    FuzzyText:
+      anyOf:
+        - { title: a string, $ref: '#/components/schemas/SearchText' }
+        - { title: an object with value, $ref: '#/components/schemas/FuzzyOptions' }
+    FuzzyOptions:
+      type: object
+      additionalProperties: false
+      required: [value]
+      properties:
+        value: { $ref: '#/components/schemas/SearchText' }
+        fuzziness: { $ref: '#/components/schemas/Fuzziness' }
+        prefix_length: { $ref: '#/components/schemas/PrefixLength' }
+        transpositions: { type: boolean, description: Whether two swapped characters are one edit. Defaults to true. }
+        boost: { $ref: '#/components/schemas/Boost' }
+    Fuzziness:
+      description: >-
+        How many characters of a word may differ. `AUTO` allows one from three characters on, and two from six on. All
+        similar words match, with the same score.
+      anyOf:
+        - { title: 'an integer from 0 to 2', type: integer, minimum: 0, maximum: 2 }
+        - { title: AUTO, type: string, maxLength: 4, pattern: '^(AUTO|auto|[012])$', x-pattern-words: 'must be AUTO, 0, 1, or 2' }
+      example: AUTO
+    PrefixLength:
+      type: integer
+      minimum: 0
+      maximum: 64
+      description: With `fuzziness`, the number of leading characters that must not differ. Defaults to 0.
     IdsClause:
       type: object
       description: Matches documents by `objectId`.
@@ -5257,8 +5394,15 @@ components:
     AnyField:
       type: string
       description: Any indexed field.
-      x-index-names: { also: [planId, relation, revision], types: [keyword, text, number, date, boolean] }
-      enum: [planId, relation, revision, _org, objectId, objectType, planType, creationDate, planName, planName.keyword, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, familyDeductiblePerPerson, familyDrugDeductiblePerPerson, familyOutOfPocketLimitPerPerson, name, name.keyword, code, covered, coinsurance, deductibleApplies]
+      x-index-names: { also: [planId, relation, revision, attributes], types: [keyword, text, number, date, boolean] }
+      enum: [planId, relation, revision, attributes, _org, objectId, objectType, planType, creationDate, planName, planName.keyword, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, familyDeductiblePerPerson, familyDrugDeductiblePerPerson, familyOutOfPocketLimitPerPerson, name, name.keyword, code, covered, coinsurance, deductibleApplies]
+    AttributeField:
+      type: string
+      description: One of a plan's custom attributes.
+      maxLength: 75
+      pattern: '^attributes\.[A-Za-z][A-Za-z0-9_-]{0,63}$'
+      x-pattern-words: must have the form attributes.NAME
+      example: attributes.hsaEligible
     WordsField:
       type: string
       description: A text or keyword field.
@@ -5267,8 +5411,8 @@ components:
     GroupField:
       type: string
       description: A field to group by.
-      x-index-names: { also: [planId, relation], types: [keyword, number, date, boolean] }
-      enum: [planId, relation, _org, objectId, objectType, planType, creationDate, planName.keyword, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, familyDeductiblePerPerson, familyDrugDeductiblePerPerson, familyOutOfPocketLimitPerPerson, name.keyword, code, covered, coinsurance, deductibleApplies]
+      x-index-names: { also: [planId, relation, attributes], types: [keyword, number, date, boolean] }
+      enum: [planId, relation, attributes, _org, objectId, objectType, planType, creationDate, planName.keyword, issuer, planYear, validFrom, validTo, state, market, metalLevel, birthCost, diabetesCost, fractureCost, deductible, copay, familyDeductible, drugDeductible, familyDrugDeductible, outOfPocketLimit, familyOutOfPocketLimit, familyDeductiblePerPerson, familyDrugDeductiblePerPerson, familyOutOfPocketLimitPerPerson, name.keyword, code, covered, coinsurance, deductibleApplies]
     NumberField:
       type: string
       description: A numeric field.
@@ -5337,6 +5481,12 @@ components:
       properties:
         terms: { $ref: '#/components/schemas/TermsAggregation' }
         stats: { $ref: '#/components/schemas/StatsAggregation' }
+        avg: { $ref: '#/components/schemas/NumberAggregation' }
+        min: { $ref: '#/components/schemas/NumberAggregation' }
+        max: { $ref: '#/components/schemas/NumberAggregation' }
+        sum: { $ref: '#/components/schemas/NumberAggregation' }
+        value_count: { $ref: '#/components/schemas/CountAggregation' }
+        cardinality: { $ref: '#/components/schemas/CountAggregation' }
         percentiles: { $ref: '#/components/schemas/PercentilesAggregation' }
         range: { $ref: '#/components/schemas/RangeAggregation' }
         histogram: { $ref: '#/components/schemas/HistogramAggregation' }
@@ -5351,7 +5501,10 @@ components:
       additionalProperties: false
       required: [field]
       properties:
-        field: { $ref: '#/components/schemas/GroupField' }
+        field:
+          anyOf:
+            - { title: a field, $ref: '#/components/schemas/GroupField' }
+            - { title: attributes.NAME, $ref: '#/components/schemas/AttributeField' }
         size: { type: integer, minimum: 1, maximum: 100, description: Defaults to 10. }
         missing:
           description: >-
@@ -5377,6 +5530,20 @@ components:
       required: [field]
       properties:
         field: { $ref: '#/components/schemas/NumberField' }
+    NumberAggregation:
+      type: object
+      description: The average, minimum, maximum, or sum, as `value`.
+      additionalProperties: false
+      required: [field]
+      properties:
+        field: { $ref: '#/components/schemas/NumberField' }
+    CountAggregation:
+      type: object
+      description: The number of values, or with `cardinality` of distinct values, as `value`.
+      additionalProperties: false
+      required: [field]
+      properties:
+        field: { $ref: '#/components/schemas/GroupField' }
     PercentilesAggregation:
       type: object
       description: The values at the given percentiles. Approximate for large data sets.
@@ -5538,6 +5705,8 @@ components:
         max: { type: [number, 'null'], format: double }
         avg: { type: [number, 'null'], format: double }
         sum: { type: number, format: double }
+        value: { type: [number, 'null'], format: double, description: 'The result of `avg`, `min`, `max`, `sum`, `value_count`, or `cardinality`.' }
+        isEstimate: { type: boolean, description: 'Present and true for a `cardinality` above 3,000, which may be off by a few percent.' }
         percentiles:
           type: array
           maxItems: 20

@@ -9,6 +9,7 @@ import { finderBench } from './finder.ts';
 import { publishBench } from './publish.ts';
 import { quotesBench } from './quotes.ts';
 import { stallsBench } from './stalls.ts';
+import { wordsBench } from './words.ts';
 
 /** All benchmarks, in the order in which they run. */
 export const benches: readonly (Bench | LoneBench)[] = [
@@ -19,6 +20,7 @@ export const benches: readonly (Bench | LoneBench)[] = [
   bookBench,
   drugsBench,
   stallsBench,
+  wordsBench,
   countryBench,
   fetchBench,
   publishBench,

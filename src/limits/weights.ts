@@ -11,6 +11,9 @@ const toSurcharge = (ms: number): number => Math.max(Math.round(ms / requestMs) 
 /** For each part of a market that is not in memory. A county's plans take longest, and its other parts far less. */
 export const loadSurcharge = 10;
 
+/** For correcting the typos of a text, which takes three more searches, one of them fuzzy. */
+export const correctionSurcharge = 10;
+
 /** For parsing and validating a body. Many small objects take longest. */
 export const weighBody = (bytes: number): number => Math.floor(bytes / 32_768);
 

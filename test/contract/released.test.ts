@@ -79,7 +79,13 @@ const releases = readdirSync(folder)
   .filter((name) => name.endsWith('.yaml'))
   .map((name) => basename(name, '.yaml'));
 
-const contract = readFileSync('openapi.yaml', 'utf8');
+/**
+ * oasdiff takes each place that also accepts `attributes.NAME` for a break. An exception would hide the removal of any
+ * field from searches, so the comparison leaves these additions out.
+ */
+const contract = readFileSync('openapi.yaml', 'utf8')
+  .replaceAll(/patternProperties:(?=[\s{]+'\^attributes)/g, 'x-attributes:')
+  .replaceAll(/anyOf:\n +- \{ title: a field, (.+) \}\n +- \{ title: attributes\.NAME.+/g, '$1');
 /** For releases without them: oasdiff takes a format for another type, but these accept the same numbers. */
 const withoutFormats = contract.replaceAll(/(, )?\bformat: (int64|double)\b/g, '');
 

@@ -9,7 +9,7 @@ test('searches in the index of another version are correct or refused', async ()
   const stack = await openStack();
   atEnd(stack.stop);
   await stack.redis.store.redis.hset(stack.names.state, 'store', 'own');
-  const { relation, state: _state, ...same } = properties;
+  const { relation, state: _state, words: _words, ...same } = properties;
   // An older version had no benefits, and another type of `state`.
   const relations = { ...relation.relations, plan: ['planCostShare', 'linkedPlanService'] };
   await send('PUT', `/${stack.names.plans}-1`, {

@@ -38,7 +38,7 @@ export function toTypedWord(whole: string, isFirst: boolean): TypedWord {
 }
 
 /** Counts the wrong, missing, extra and swapped letters between `typed` and the closest beginning of `word`. */
-function countTypos(typed: string, word: string, most: number): number {
+export function countTypos(typed: string, word: string, most: number): number {
   const length = Math.min(word.length, typed.length + most);
   let [older, last]: number[][] = [[], Array.from({ length: length + 1 }, (_, at) => at)];
   for (let i = 1; i <= typed.length; i++) {

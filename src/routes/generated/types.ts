@@ -2524,6 +2524,7 @@ export interface components {
              * @description The total number of matching plans. Only with `include=total`.
              */
             total?: number;
+            meant?: components["schemas"]["MeantText"];
             /**
              * @description Present only if no plan matches. Lists the parameters that match no plans even on their own. If it is empty, each parameter matches some plans, but no plan matches them all. `org` means that the organization has no plans.
              * @example [
@@ -2543,6 +2544,11 @@ export interface components {
                 planType?: components["schemas"]["FacetValues"];
             };
         };
+        /**
+         * @description Only with `include=meant`, if the text had typos: the corrected text, which was searched for instead. Numbers and IDs are never corrected.
+         * @example blue shield
+         */
+        MeantText: string;
         /** @description The `cursor` for the next page. Send it with the same request. Absent on the last page. */
         NextCursor: string;
         FacetValues: {
@@ -2599,8 +2605,9 @@ export interface components {
                 /** @example Primary care visit */
                 name: string;
             }[];
-            /** @description Only with `include=meant`. Names of plans that `q` finds by their name, insurer or ID. */
+            /** @description Only with `include=meant`. Names of plans that `q` finds, other than by a service. */
             planNames?: string[];
+            meant?: components["schemas"]["MeantText"];
         };
         PlanSummary: {
             objectId: components["schemas"]["ObjectId"];
@@ -3175,7 +3182,7 @@ export interface components {
             plan: components["schemas"]["Plan"] | null;
         };
         /**
-         * @description A search in a subset of the Elasticsearch query DSL. Limits: 8 levels of clauses, 100 clauses, 1,000 values in `terms` and `ids`, 1,000 characters of search text (multiplied by the number of fields in `multi_match`), and 5,000 aggregation buckets.
+         * @description A search in a subset of the Elasticsearch query DSL. Limits: 8 levels of clauses, 100 clauses, 1,000 values in `terms` and `ids`, 1,000 characters of search text (multiplied by the number of fields in `multi_match`), and 5,000 aggregation buckets. Up to 10 clauses may be wildcard or fuzzy, with 64 bytes each and 200 in all. A plan's custom attribute is the field `attributes.NAME`, and is compared as text. `attributes` has them all, as `NAME:VALUE`.
          * @example {
          *       "query": {
          *         "match": {
@@ -3188,6 +3195,8 @@ export interface components {
             query?: components["schemas"]["SearchQuery"];
             /** @description Maximum number of hits. Defaults to 10. */
             size?: number;
+            /** @description Number of hits to skip. To go further, use `paged` instead. */
+            from?: number;
             sort?: components["schemas"]["SearchSort"];
             aggs?: components["schemas"]["SearchAggregations"];
             highlight?: components["schemas"]["SearchHighlight"];
@@ -3212,6 +3221,8 @@ export interface components {
             range?: components["schemas"]["RangeClause"];
             exists?: components["schemas"]["ExistsClause"];
             prefix?: components["schemas"]["PrefixClause"];
+            wildcard?: components["schemas"]["WildcardClause"];
+            fuzzy?: components["schemas"]["FuzzyClause"];
             ids?: components["schemas"]["IdsClause"];
             bool?: components["schemas"]["BoolClause"];
             has_child?: components["schemas"]["HasChildClause"];
@@ -3234,6 +3245,7 @@ export interface components {
         MatchClause: {
             _id?: components["schemas"]["MatchWhole"];
             planId?: components["schemas"]["MatchWhole"];
+            attributes?: components["schemas"]["MatchWhole"];
             _org?: components["schemas"]["MatchWhole"];
             objectId?: components["schemas"]["MatchWhole"];
             objectType?: components["schemas"]["MatchWhole"];
@@ -3267,6 +3279,8 @@ export interface components {
             covered?: components["schemas"]["MatchFlag"];
             coinsurance?: components["schemas"]["MatchNumber"];
             deductibleApplies?: components["schemas"]["MatchWhole"];
+        } & {
+            [key: string]: components["schemas"]["MatchWords"] | components["schemas"]["MatchNumber"] | components["schemas"]["MatchFlag"];
         };
         MatchWords: string | components["schemas"]["MatchWordsOptions"];
         MatchWordsOptions: {
@@ -3277,11 +3291,15 @@ export interface components {
              */
             operator?: "or" | "and";
             boost?: components["schemas"]["Boost"];
+            fuzziness?: components["schemas"]["Fuzziness"];
+            prefix_length?: components["schemas"]["PrefixLength"];
         };
         MatchWhole: string | components["schemas"]["MatchWholeOptions"];
         MatchWholeOptions: {
             query: components["schemas"]["SearchText"];
             boost?: components["schemas"]["Boost"];
+            fuzziness?: components["schemas"]["Fuzziness"];
+            prefix_length?: components["schemas"]["PrefixLength"];
         };
         MatchNumber: number | components["schemas"]["MatchNumberOptions"];
         MatchNumberOptions: {
@@ -3329,11 +3347,14 @@ export interface components {
              */
             operator?: "or" | "and";
             boost?: components["schemas"]["Boost"];
+            fuzziness?: components["schemas"]["Fuzziness"];
+            prefix_length?: components["schemas"]["PrefixLength"];
         };
         /** @description Matches an exact value. */
         TermClause: {
             _id?: components["schemas"]["TermText"];
             planId?: components["schemas"]["TermText"];
+            attributes?: components["schemas"]["TermText"];
             relation?: components["schemas"]["TermRelation"];
             revision?: components["schemas"]["TermNumber"];
             _org?: components["schemas"]["TermText"];
@@ -3367,6 +3388,8 @@ export interface components {
             covered?: components["schemas"]["TermFlag"];
             coinsurance?: components["schemas"]["TermNumber"];
             deductibleApplies?: components["schemas"]["TermText"];
+        } & {
+            [key: string]: components["schemas"]["TermText"] | components["schemas"]["TermNumber"] | components["schemas"]["TermFlag"];
         };
         TermText: string | components["schemas"]["TermTextOptions"];
         TermTextOptions: {
@@ -3401,6 +3424,7 @@ export interface components {
         TermsClause: {
             _id?: components["schemas"]["TermsText"];
             planId?: components["schemas"]["TermsText"];
+            attributes?: components["schemas"]["TermsText"];
             _org?: components["schemas"]["TermsText"];
             objectId?: components["schemas"]["TermsText"];
             objectType?: components["schemas"]["TermsText"];
@@ -3431,6 +3455,8 @@ export interface components {
             code?: components["schemas"]["TermsText"];
             coinsurance?: components["schemas"]["TermsNumber"];
             deductibleApplies?: components["schemas"]["TermsText"];
+        } & {
+            [key: string]: components["schemas"]["TermsText"] | components["schemas"]["TermsNumber"];
         };
         TermsText: components["schemas"]["SearchText"][];
         TermsNumber: number[];
@@ -3491,12 +3517,13 @@ export interface components {
         };
         /** @description Matches documents that have a value for the field. */
         ExistsClause: {
-            field: components["schemas"]["AnyField"];
+            field: components["schemas"]["AnyField"] | components["schemas"]["AttributeField"];
             boost?: components["schemas"]["Boost"];
         };
         /** @description Matches values that start with the text. */
         PrefixClause: {
             planId?: components["schemas"]["TermText"];
+            attributes?: components["schemas"]["TermText"];
             _org?: components["schemas"]["TermText"];
             objectId?: components["schemas"]["TermText"];
             objectType?: components["schemas"]["TermText"];
@@ -3509,7 +3536,74 @@ export interface components {
             "name.keyword"?: components["schemas"]["TermText"];
             code?: components["schemas"]["TermText"];
             deductibleApplies?: components["schemas"]["TermText"];
+        } & {
+            [key: string]: components["schemas"]["TermText"];
         };
+        /** @description Matches values, or words of a text field, by a pattern: `*` stands for any characters, and `?` for one. A pattern has at most eight of them. The words of a text field are in lowercase. */
+        WildcardClause: {
+            planId?: components["schemas"]["WildcardText"];
+            attributes?: components["schemas"]["WildcardText"];
+            _org?: components["schemas"]["WildcardText"];
+            objectId?: components["schemas"]["WildcardText"];
+            objectType?: components["schemas"]["WildcardText"];
+            planType?: components["schemas"]["WildcardText"];
+            planName?: components["schemas"]["WildcardText"];
+            "planName.keyword"?: components["schemas"]["WildcardText"];
+            issuer?: components["schemas"]["WildcardText"];
+            state?: components["schemas"]["WildcardText"];
+            market?: components["schemas"]["WildcardText"];
+            metalLevel?: components["schemas"]["WildcardText"];
+            name?: components["schemas"]["WildcardText"];
+            "name.keyword"?: components["schemas"]["WildcardText"];
+            code?: components["schemas"]["WildcardText"];
+            deductibleApplies?: components["schemas"]["WildcardText"];
+        } & {
+            [key: string]: components["schemas"]["WildcardText"];
+        };
+        WildcardText: components["schemas"]["SearchText"] | components["schemas"]["WildcardOptions"];
+        WildcardOptions: {
+            value: components["schemas"]["SearchText"];
+            /** @description Defaults to false. */
+            case_insensitive?: boolean;
+            boost?: components["schemas"]["Boost"];
+        };
+        /** @description Matches similar values, or similar words of a text field, which are in lowercase. `fuzziness` defaults to `AUTO`. */
+        FuzzyClause: {
+            planId?: components["schemas"]["FuzzyText"];
+            attributes?: components["schemas"]["FuzzyText"];
+            _org?: components["schemas"]["FuzzyText"];
+            objectId?: components["schemas"]["FuzzyText"];
+            objectType?: components["schemas"]["FuzzyText"];
+            planType?: components["schemas"]["FuzzyText"];
+            planName?: components["schemas"]["FuzzyText"];
+            "planName.keyword"?: components["schemas"]["FuzzyText"];
+            issuer?: components["schemas"]["FuzzyText"];
+            state?: components["schemas"]["FuzzyText"];
+            market?: components["schemas"]["FuzzyText"];
+            metalLevel?: components["schemas"]["FuzzyText"];
+            name?: components["schemas"]["FuzzyText"];
+            "name.keyword"?: components["schemas"]["FuzzyText"];
+            code?: components["schemas"]["FuzzyText"];
+            deductibleApplies?: components["schemas"]["FuzzyText"];
+        } & {
+            [key: string]: components["schemas"]["FuzzyText"];
+        };
+        FuzzyText: components["schemas"]["SearchText"] | components["schemas"]["FuzzyOptions"];
+        FuzzyOptions: {
+            value: components["schemas"]["SearchText"];
+            fuzziness?: components["schemas"]["Fuzziness"];
+            prefix_length?: components["schemas"]["PrefixLength"];
+            /** @description Whether two swapped characters are one edit. Defaults to true. */
+            transpositions?: boolean;
+            boost?: components["schemas"]["Boost"];
+        };
+        /**
+         * @description How many characters of a word may differ. `AUTO` allows one from three characters on, and two from six on. All similar words match, with the same score.
+         * @example AUTO
+         */
+        Fuzziness: number | string;
+        /** @description With `fuzziness`, the number of leading characters that must not differ. Defaults to 0. */
+        PrefixLength: number;
         /** @description Matches documents by `objectId`. */
         IdsClause: {
             values: components["schemas"]["TermsText"];
@@ -3644,7 +3738,12 @@ export interface components {
          * @description Any indexed field.
          * @enum {string}
          */
-        AnyField: "planId" | "relation" | "revision" | "_org" | "objectId" | "objectType" | "planType" | "creationDate" | "planName" | "planName.keyword" | "issuer" | "planYear" | "validFrom" | "validTo" | "state" | "market" | "metalLevel" | "birthCost" | "diabetesCost" | "fractureCost" | "deductible" | "copay" | "familyDeductible" | "drugDeductible" | "familyDrugDeductible" | "outOfPocketLimit" | "familyOutOfPocketLimit" | "familyDeductiblePerPerson" | "familyDrugDeductiblePerPerson" | "familyOutOfPocketLimitPerPerson" | "name" | "name.keyword" | "code" | "covered" | "coinsurance" | "deductibleApplies";
+        AnyField: "planId" | "relation" | "revision" | "attributes" | "_org" | "objectId" | "objectType" | "planType" | "creationDate" | "planName" | "planName.keyword" | "issuer" | "planYear" | "validFrom" | "validTo" | "state" | "market" | "metalLevel" | "birthCost" | "diabetesCost" | "fractureCost" | "deductible" | "copay" | "familyDeductible" | "drugDeductible" | "familyDrugDeductible" | "outOfPocketLimit" | "familyOutOfPocketLimit" | "familyDeductiblePerPerson" | "familyDrugDeductiblePerPerson" | "familyOutOfPocketLimitPerPerson" | "name" | "name.keyword" | "code" | "covered" | "coinsurance" | "deductibleApplies";
+        /**
+         * @description One of a plan's custom attributes.
+         * @example attributes.hsaEligible
+         */
+        AttributeField: string;
         /**
          * @description A text or keyword field.
          * @enum {string}
@@ -3654,7 +3753,7 @@ export interface components {
          * @description A field to group by.
          * @enum {string}
          */
-        GroupField: "planId" | "relation" | "_org" | "objectId" | "objectType" | "planType" | "creationDate" | "planName.keyword" | "issuer" | "planYear" | "validFrom" | "validTo" | "state" | "market" | "metalLevel" | "birthCost" | "diabetesCost" | "fractureCost" | "deductible" | "copay" | "familyDeductible" | "drugDeductible" | "familyDrugDeductible" | "outOfPocketLimit" | "familyOutOfPocketLimit" | "familyDeductiblePerPerson" | "familyDrugDeductiblePerPerson" | "familyOutOfPocketLimitPerPerson" | "name.keyword" | "code" | "covered" | "coinsurance" | "deductibleApplies";
+        GroupField: "planId" | "relation" | "attributes" | "_org" | "objectId" | "objectType" | "planType" | "creationDate" | "planName.keyword" | "issuer" | "planYear" | "validFrom" | "validTo" | "state" | "market" | "metalLevel" | "birthCost" | "diabetesCost" | "fractureCost" | "deductible" | "copay" | "familyDeductible" | "drugDeductible" | "familyDrugDeductible" | "outOfPocketLimit" | "familyOutOfPocketLimit" | "familyDeductiblePerPerson" | "familyDrugDeductiblePerPerson" | "familyOutOfPocketLimitPerPerson" | "name.keyword" | "code" | "covered" | "coinsurance" | "deductibleApplies";
         /**
          * @description A numeric field.
          * @enum {string}
@@ -3710,6 +3809,12 @@ export interface components {
         SearchAggregation: {
             terms?: components["schemas"]["TermsAggregation"];
             stats?: components["schemas"]["StatsAggregation"];
+            avg?: components["schemas"]["NumberAggregation"];
+            min?: components["schemas"]["NumberAggregation"];
+            max?: components["schemas"]["NumberAggregation"];
+            sum?: components["schemas"]["NumberAggregation"];
+            value_count?: components["schemas"]["CountAggregation"];
+            cardinality?: components["schemas"]["CountAggregation"];
             percentiles?: components["schemas"]["PercentilesAggregation"];
             range?: components["schemas"]["RangeAggregation"];
             histogram?: components["schemas"]["HistogramAggregation"];
@@ -3721,7 +3826,7 @@ export interface components {
         };
         /** @description One bucket for each of the most frequent values. */
         TermsAggregation: {
-            field: components["schemas"]["GroupField"];
+            field: components["schemas"]["GroupField"] | components["schemas"]["AttributeField"];
             /** @description Defaults to 10. */
             size?: number;
             /**
@@ -3739,6 +3844,14 @@ export interface components {
         /** @description Count, minimum, maximum, average, and sum. */
         StatsAggregation: {
             field: components["schemas"]["NumberField"];
+        };
+        /** @description The average, minimum, maximum, or sum, as `value`. */
+        NumberAggregation: {
+            field: components["schemas"]["NumberField"];
+        };
+        /** @description The number of values, or with `cardinality` of distinct values, as `value`. */
+        CountAggregation: {
+            field: components["schemas"]["GroupField"];
         };
         /** @description The values at the given percentiles. Approximate for large data sets. */
         PercentilesAggregation: {
@@ -3893,6 +4006,13 @@ export interface components {
             avg?: number | null;
             /** Format: double */
             sum?: number;
+            /**
+             * Format: double
+             * @description The result of `avg`, `min`, `max`, `sum`, `value_count`, or `cardinality`.
+             */
+            value?: number | null;
+            /** @description Present and true for a `cardinality` above 3,000, which may be off by a few percent. */
+            isEstimate?: boolean;
             percentiles?: {
                 /** Format: double */
                 percent: number;
@@ -4389,7 +4509,7 @@ export interface operations {
                 state?: string[];
                 /** @description Only plans in this market, such as `Individual` or `Small Group`. */
                 market?: components["schemas"]["Label"][];
-                /** @description Only plans at this metal level. */
+                /** @description Only plans at this metal level. `Bronze` includes Expanded Bronze. */
                 metalLevel?: components["schemas"]["Words"][];
                 /** @description Only plans from this insurer, by its full name. */
                 issuer?: components["schemas"]["Words"][];
@@ -4432,12 +4552,12 @@ export interface operations {
                  * @example yearly physical
                  */
                 serviceName?: components["schemas"]["Words"];
-                /** @description Search text, as typed into a search box. A plan matches if its name and insurer contain all of the words, if it covers a service whose name contains them, if its type starts with the text, or if the text is its ID, including the ID in the imported file. The last word may be incomplete. Case is ignored. Adds `highlights` to each plan. */
+                /** @description Search text, as typed into a search box. A plan matches if each word is in its name, insurer, type, metal level, or state, or begins its HIOS ID. These words match whether joined or apart, and insurers also match by short names such as BCBS. A plan also matches if it covers a service whose name contains the words, or if the text is its ID, including the ID in the imported file. The last word may be incomplete. Case is ignored. Adds `highlights` to each plan. */
                 q?: components["schemas"]["Words"];
                 /** @description Minimum copay of the plan itself, not of its services. */
                 copayMin?: components["schemas"]["Amount"];
                 /**
-                 * @description Maximum copay of the plan itself, not of its services.
+                 * @description Maximum copay of the plan itself, not of its services. A copay of 0 is unknown, and does not match, if none of the plan's benefits has a price.
                  * @example 23
                  */
                 copayMax?: components["schemas"]["Amount"];
@@ -4469,10 +4589,10 @@ export interface operations {
                 createdTo?: components["schemas"]["Day"];
                 /** @description Sort order; `-` means descending. Names sort alphabetically, ignoring case and accents. Plans without the value come last, and ties are sorted by `objectId`. `serviceCopay` is the copay for the service that `service` or `serviceName` selects. The last four require `county` and `age`. They are the monthly premium and the yearly cost with no care, with diabetes care, and in the worst case, when the member reaches the out-of-pocket maximum. */
                 sort?: "objectId" | "planType" | "-planType" | "creationDate" | "-creationDate" | "planName" | "-planName" | "deductible" | "-deductible" | "outOfPocketLimit" | "-outOfPocketLimit" | "serviceCopay" | "-serviceCopay" | "premium" | "yearWithoutCare" | "yearWithDiabetes" | "yearAtMost";
-                /** @description `total` adds the exact number of matching plans. `plan` adds the full plan to each item, as `getPlan` returns it, and caps `limit` at 20. The full plan may be newer than the index, and is absent if it has since been deleted. */
-                include?: ("plan" | "total")[];
+                /** @description `total` adds the exact number of matching plans. `plan` adds the full plan to each item, as `getPlan` returns it, and caps `limit` at 20. The full plan may be newer than the index, and is absent if it has since been deleted. With `meant`, a `q` that finds nothing is tried with its typos corrected. */
+                include?: ("plan" | "total" | "meant")[];
                 /**
-                 * @description Adds the 50 most frequent values of these fields among the matching plans, with their counts. Repeat the parameter for several fields.
+                 * @description Adds the 50 most frequent values of these fields among the matching plans, with their counts. Repeat the parameter for several fields. Each count is what the filter of the same name lists: values that differ only in case are one, and Expanded Bronze also counts as Bronze.
                  * @example [
                  *       "metalLevel"
                  *     ]
@@ -4615,7 +4735,7 @@ export interface operations {
                 prefix: components["schemas"]["Words"];
                 /** @description Maximum number of service names, and of plan types. */
                 limit?: number;
-                /** @description `meant` adds `services` and `planNames`, for use in a search box. If nothing contains the text, they list similar spellings. Abbreviations such as PCP match the service they stand for. */
+                /** @description `meant` adds `services` and `planNames`, for use in a search box. If nothing contains the text, its typos are corrected. Abbreviations such as PCP match the service they stand for. */
                 include?: "meant"[];
             };
             header?: never;

@@ -310,13 +310,16 @@ function chooseBranch(value, pointer, errors, marks) {
   if (Array.isArray(value) && possible.length === 1)
     return possible[0];
   if (typeof value !== "object" || value === null || Array.isArray(value))
-    return wrongType(branches, pointer);
+    return wrongType(branches, pointer) ?? unlisted(possible);
   const meant = possible.filter((branch) => !branch.some((error) => isConstantOf(error, pointer)));
   if (meant.length === 0)
     return unknownConstant(possible, pointer);
   const fewest = Math.min(...meant.map(({ length }) => length));
   const nearest = meant.filter(({ length }) => length === fewest);
   return nearest.length === 1 ? nearest[0] : undefined;
+}
+function unlisted(branches) {
+  return branches.length > 1 ? branches.find(([error]) => error?.keyword === "enum") : undefined;
 }
 function wrongType(branches, pointer) {
   const [first, ...others] = branches.map((branch) => branch.find((error) => isTypeOf(error, pointer)));
@@ -403,8 +406,8 @@ function withArticle(type) {
 function counted(limit, unit) {
   return `${limit} ${unit}${limit === 1 ? "" : "s"}`;
 }
-var checkAge = validate1102;
-function validate1102(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAge = validate1252;
+function validate1252(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -415,11 +418,11 @@ function validate1102(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
     }
   }
-  validate1102.errors = vErrors;
+  validate1252.errors = vErrors;
   return errors === 0;
 }
-var checkAmount = validate1142;
-function validate1142(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAmount = validate1292;
+function validate1292(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -429,11 +432,11 @@ function validate1142(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate1142.errors = vErrors;
+  validate1292.errors = vErrors;
   return errors === 0;
 }
-var checkCacheControl = validate1103;
-function validate1103(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCacheControl = validate1253;
+function validate1253(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -442,27 +445,27 @@ function validate1103(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "private, no-cache") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "private, no-cache" }, message: "must be equal to constant" });
   }
-  validate1103.errors = vErrors;
+  validate1253.errors = vErrors;
   return errors === 0;
 }
-var checkCacheStatus = validate1104;
-var pattern293 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
-function validate1104(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCacheStatus = validate1254;
+var pattern339 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
+function validate1254(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern293.test(data)) {
+    if (!pattern339.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" }, message: 'must match pattern "' + "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1104.errors = vErrors;
+  validate1254.errors = vErrors;
   return errors === 0;
 }
-var checkChanges = validate1143;
+var checkChanges = validate1293;
 var func3 = Object.prototype.hasOwnProperty;
-var schema747 = { "type": "object", "additionalProperties": false, "required": ["position", "revision", "operation", "objectId", "at", "plan"], "properties": { "position": { "$ref": "#/$defs/Position" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "type": "string", "enum": ["create", "replace", "patch", "delete", "touch"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "actor": { "type": "string" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "at": { "type": "string", "format": "date-time" }, "etag": { "$ref": "#/$defs/EntityTag" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
+var schema751 = { "type": "object", "additionalProperties": false, "required": ["position", "revision", "operation", "objectId", "at", "plan"], "properties": { "position": { "$ref": "#/$defs/Position" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "type": "string", "enum": ["create", "replace", "patch", "delete", "touch"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "actor": { "type": "string" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "at": { "type": "string", "format": "date-time" }, "etag": { "$ref": "#/$defs/EntityTag" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
 var func0 = require_ucs2length().default;
 var func91 = chooseBranch;
 var pattern1 = new RegExp("^[A-Za-z0-9._~-]{1,2048}$", "u");
@@ -2417,7 +2420,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
   validate77.errors = vErrors;
   return errors === 0;
 }
-function validate369(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate372(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -2440,7 +2443,7 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "plan" }, message: "must have required property '" + "plan" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema747.properties, key0)) {
+      if (!func3.call(schema751.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["position", "revision", "operation", "objectId", "_org", "actor", "statedByClient", "at", "etag", "plan"] }, message: "must NOT have additional properties" });
       }
     }
@@ -2474,7 +2477,7 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data2 === "create" || data2 === "replace" || data2 === "patch" || data2 === "delete" || data2 === "touch")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema747.properties.operation.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema751.properties.operation.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -2606,10 +2609,10 @@ function validate369(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate369.errors = vErrors;
+  validate372.errors = vErrors;
   return errors === 0;
 }
-function validate1144(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1294(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -2645,8 +2648,8 @@ function validate1144(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate369(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate369.errors : append(vErrors, validate369.errors);
+            if (!validate372(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate372.errors : append(vErrors, validate372.errors);
               errors = vErrors.length;
             }
           }
@@ -2668,21 +2671,21 @@ function validate1144(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1144.errors = vErrors;
+  validate1294.errors = vErrors;
   return errors === 0;
 }
-function validate1143(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1293(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1144(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1144.errors : append(vErrors, validate1144.errors);
+  if (!validate1294(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1294.errors : append(vErrors, validate1294.errors);
     errors = vErrors.length;
   }
-  validate1143.errors = vErrors;
+  validate1293.errors = vErrors;
   return errors === 0;
 }
-var checkChangesLimit = validate1105;
-function validate1105(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkChangesLimit = validate1255;
+function validate1255(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -2696,11 +2699,11 @@ function validate1105(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1105.errors = vErrors;
+  validate1255.errors = vErrors;
   return errors === 0;
 }
-var checkCounty = validate1147;
-function validate1147(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCounty = validate1297;
+function validate1297(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -2716,21 +2719,21 @@ function validate1147(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1147.errors = vErrors;
+  validate1297.errors = vErrors;
   return errors === 0;
 }
-var checkCreatePlanQueryIsDryRun = validate1106;
-function validate1106(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCreatePlanQueryIsDryRun = validate1256;
+function validate1256(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
   }
-  validate1106.errors = vErrors;
+  validate1256.errors = vErrors;
   return errors === 0;
 }
-var checkCreateQuote200CacheControl = validate1107;
-function validate1107(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCreateQuote200CacheControl = validate1257;
+function validate1257(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -2739,11 +2742,11 @@ function validate1107(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "no-store") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "no-store" }, message: "must be equal to constant" });
   }
-  validate1107.errors = vErrors;
+  validate1257.errors = vErrors;
   return errors === 0;
 }
-var checkDay = validate1148;
-function validate1148(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDay = validate1298;
+function validate1298(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -2753,15 +2756,15 @@ function validate1148(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1148.errors = vErrors;
+  validate1298.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetter = validate1149;
-var schema728 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "message": { "$ref": "#/$defs/DeadMessage" } } };
-var schema712 = { "type": "string", "enum": ["search", "history"] };
-var schema733 = { "type": "object", "additionalProperties": false, "required": ["headers", "encoding", "content"], "properties": { "messageId": { "type": "string" }, "contentType": { "type": "string" }, "headers": { "type": "object", "additionalProperties": true }, "encoding": { "type": "string", "enum": ["utf-8", "base64"] }, "content": { "type": "string" } } };
+var checkDeadLetter = validate1299;
+var schema732 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "message": { "$ref": "#/$defs/DeadMessage" } } };
+var schema716 = { "type": "string", "enum": ["search", "history"] };
+var schema737 = { "type": "object", "additionalProperties": false, "required": ["headers", "encoding", "content"], "properties": { "messageId": { "type": "string" }, "contentType": { "type": "string" }, "headers": { "type": "object", "additionalProperties": true }, "encoding": { "type": "string", "enum": ["utf-8", "base64"] }, "content": { "type": "string" } } };
 var pattern100 = new RegExp("^[0-9a-f]{32}$", "u");
-function validate1150(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1300(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -2793,7 +2796,7 @@ function validate1150(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "message" }, message: "must have required property '" + "message" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema728.properties, key0)) {
+      if (!func3.call(schema732.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision", "message"] }, message: "must NOT have additional properties" });
       }
     }
@@ -2813,7 +2816,7 @@ function validate1150(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "search" || data1 === "history")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema712.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema716.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -2868,7 +2871,7 @@ function validate1150(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema728.properties.state.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema732.properties.state.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -2940,7 +2943,7 @@ function validate1150(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/message/encoding", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data14 === "utf-8" || data14 === "base64")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/message/encoding", keyword: "enum", params: { allowedValues: schema733.properties.encoding.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/message/encoding", keyword: "enum", params: { allowedValues: schema737.properties.encoding.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data10.content !== undefined && func3.call(data10, "content")) {
@@ -2955,21 +2958,21 @@ function validate1150(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1150.errors = vErrors;
+  validate1300.errors = vErrors;
   return errors === 0;
 }
-function validate1149(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1299(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1150(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1150.errors : append(vErrors, validate1150.errors);
+  if (!validate1300(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1300.errors : append(vErrors, validate1300.errors);
     errors = vErrors.length;
   }
-  validate1149.errors = vErrors;
+  validate1299.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterId = validate1152;
-function validate1152(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterId = validate1302;
+function validate1302(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -2979,12 +2982,12 @@ function validate1152(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1152.errors = vErrors;
+  validate1302.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterPage = validate1153;
-var schema715 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" } } };
-function validate348(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterPage = validate1303;
+var schema719 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" } } };
+function validate351(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3013,7 +3016,7 @@ function validate348(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "state" }, message: "must have required property '" + "state" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema715.properties, key0)) {
+      if (!func3.call(schema719.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" });
       }
     }
@@ -3033,7 +3036,7 @@ function validate348(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "search" || data1 === "history")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema712.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema716.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -3088,7 +3091,7 @@ function validate348(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema715.properties.state.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema719.properties.state.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -3124,10 +3127,10 @@ function validate348(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate348.errors = vErrors;
+  validate351.errors = vErrors;
   return errors === 0;
 }
-function validate1154(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1304(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3163,8 +3166,8 @@ function validate1154(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate348(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate348.errors : append(vErrors, validate348.errors);
+            if (!validate351(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate351.errors : append(vErrors, validate351.errors);
               errors = vErrors.length;
             }
           }
@@ -3191,21 +3194,21 @@ function validate1154(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1154.errors = vErrors;
+  validate1304.errors = vErrors;
   return errors === 0;
 }
-function validate1153(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1303(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1154(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1154.errors : append(vErrors, validate1154.errors);
+  if (!validate1304(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1304.errors : append(vErrors, validate1304.errors);
     errors = vErrors.length;
   }
-  validate1153.errors = vErrors;
+  validate1303.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterSummary = validate1157;
-function validate1158(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterSummary = validate1307;
+function validate1308(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3234,7 +3237,7 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "state" }, message: "must have required property '" + "state" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema715.properties, key0)) {
+      if (!func3.call(schema719.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" });
       }
     }
@@ -3254,7 +3257,7 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "search" || data1 === "history")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema712.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema716.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -3309,7 +3312,7 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema715.properties.state.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema719.properties.state.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -3345,21 +3348,21 @@ function validate1158(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1158.errors = vErrors;
+  validate1308.errors = vErrors;
   return errors === 0;
 }
-function validate1157(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1307(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1158(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1158.errors : append(vErrors, validate1158.errors);
+  if (!validate1308(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1308.errors : append(vErrors, validate1308.errors);
     errors = vErrors.length;
   }
-  validate1157.errors = vErrors;
+  validate1307.errors = vErrors;
   return errors === 0;
 }
-var checkDifference = validate1160;
-function validate314(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDifference = validate1310;
+function validate317(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3407,10 +3410,10 @@ function validate314(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate314.errors = vErrors;
+  validate317.errors = vErrors;
   return errors === 0;
 }
-function validate1161(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1311(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3432,14 +3435,14 @@ function validate1161(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.from !== undefined && func3.call(data, "from")) {
-      if (!validate314(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate314.errors : append(vErrors, validate314.errors);
+      if (!validate317(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate317.errors : append(vErrors, validate317.errors);
         errors = vErrors.length;
       }
     }
     if (data.to !== undefined && func3.call(data, "to")) {
-      if (!validate314(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate314.errors : append(vErrors, validate314.errors);
+      if (!validate317(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate317.errors : append(vErrors, validate317.errors);
         errors = vErrors.length;
       }
     }
@@ -3509,23 +3512,23 @@ function validate1161(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1161.errors = vErrors;
+  validate1311.errors = vErrors;
   return errors === 0;
 }
-function validate1160(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1310(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1161(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1161.errors : append(vErrors, validate1161.errors);
+  if (!validate1311(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1311.errors : append(vErrors, validate1311.errors);
     errors = vErrors.length;
   }
-  validate1160.errors = vErrors;
+  validate1310.errors = vErrors;
   return errors === 0;
 }
-var checkDrugLists = validate1165;
+var checkDrugLists = validate1315;
 var pattern114 = new RegExp("^[0-9]{5}[A-Z]{2}[0-9]{7}$", "u");
 var formats24 = require_formats().fullFormats.int32;
-function validate1166(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1316(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3919,22 +3922,22 @@ function validate1166(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1166.errors = vErrors;
+  validate1316.errors = vErrors;
   return errors === 0;
 }
-function validate1165(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1315(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1166(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1166.errors : append(vErrors, validate1166.errors);
+  if (!validate1316(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1316.errors : append(vErrors, validate1316.errors);
     errors = vErrors.length;
   }
-  validate1165.errors = vErrors;
+  validate1315.errors = vErrors;
   return errors === 0;
 }
-var checkDrugNames = validate1168;
+var checkDrugNames = validate1318;
 var pattern118 = new RegExp("^[1-9][0-9]*$", "u");
-function validate1169(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1319(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4183,21 +4186,21 @@ function validate1169(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1169.errors = vErrors;
+  validate1319.errors = vErrors;
   return errors === 0;
 }
-function validate1168(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1318(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1169(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1169.errors : append(vErrors, validate1169.errors);
+  if (!validate1319(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1319.errors : append(vErrors, validate1319.errors);
     errors = vErrors.length;
   }
-  validate1168.errors = vErrors;
+  validate1318.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTag = validate1171;
-function validate1171(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkEntityTag = validate1321;
+function validate1321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4207,12 +4210,12 @@ function validate1171(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1171.errors = vErrors;
+  validate1321.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTags = validate1172;
+var checkEntityTags = validate1322;
 var pattern4 = new RegExp('^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$', "u");
-function validate1172(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4225,11 +4228,11 @@ function validate1172(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1172.errors = vErrors;
+  validate1322.errors = vErrors;
   return errors === 0;
 }
-var checkFindPlacesQueryLimit = validate1108;
-function validate1108(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkFindPlacesQueryLimit = validate1258;
+function validate1258(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -4243,12 +4246,12 @@ function validate1108(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1108.errors = vErrors;
+  validate1258.errors = vErrors;
   return errors === 0;
 }
-var checkFindings = validate1173;
-var schema669 = { "type": "object", "additionalProperties": false, "required": ["code", "severity", "objectIds", "text"], "properties": { "code": { "type": "string" }, "severity": { "type": "string", "enum": ["illegal", "unusual"] }, "objectIds": { "type": "array", "maxItems": 7, "if": { "minItems": 8 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "limit": { "type": "string" }, "service": { "type": "string" }, "ratingArea": { "type": "integer", "format": "int32" }, "text": { "type": "string" } } };
-function validate321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkFindings = validate1323;
+var schema673 = { "type": "object", "additionalProperties": false, "required": ["code", "severity", "objectIds", "text"], "properties": { "code": { "type": "string" }, "severity": { "type": "string", "enum": ["illegal", "unusual"] }, "objectIds": { "type": "array", "maxItems": 7, "if": { "minItems": 8 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "limit": { "type": "string" }, "service": { "type": "string" }, "ratingArea": { "type": "integer", "format": "int32" }, "text": { "type": "string" } } };
+function validate324(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4280,7 +4283,7 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/severity", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "illegal" || data1 === "unusual")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/severity", keyword: "enum", params: { allowedValues: schema669.properties.severity.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/severity", keyword: "enum", params: { allowedValues: schema673.properties.severity.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectIds !== undefined && func3.call(data, "objectIds")) {
@@ -4366,10 +4369,10 @@ function validate321(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate321.errors = vErrors;
+  validate324.errors = vErrors;
   return errors === 0;
 }
-function validate1174(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1324(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4414,8 +4417,8 @@ function validate1174(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate314(data0[i0], { instancePath: instancePath + "/variants/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate314.errors : append(vErrors, validate314.errors);
+            if (!validate317(data0[i0], { instancePath: instancePath + "/variants/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate317.errors : append(vErrors, validate317.errors);
               errors = vErrors.length;
             }
           }
@@ -4463,8 +4466,8 @@ function validate1174(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data3)) {
           const len1 = data3.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate321(data3[i1], { instancePath: instancePath + "/findings/" + i1, parentData: data3, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate321.errors : append(vErrors, validate321.errors);
+            if (!validate324(data3[i1], { instancePath: instancePath + "/findings/" + i1, parentData: data3, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate324.errors : append(vErrors, validate324.errors);
               errors = vErrors.length;
             }
           }
@@ -4491,21 +4494,21 @@ function validate1174(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1174.errors = vErrors;
+  validate1324.errors = vErrors;
   return errors === 0;
 }
-function validate1173(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1323(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1174(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1174.errors : append(vErrors, validate1174.errors);
+  if (!validate1324(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1324.errors : append(vErrors, validate1324.errors);
     errors = vErrors.length;
   }
-  validate1173.errors = vErrors;
+  validate1323.errors = vErrors;
   return errors === 0;
 }
-var checkGetDrugNames200ContentEncoding = validate1109;
-function validate1109(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNames200ContentEncoding = validate1259;
+function validate1259(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -4514,11 +4517,11 @@ function validate1109(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "gzip") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "gzip" }, message: "must be equal to constant" });
   }
-  validate1109.errors = vErrors;
+  validate1259.errors = vErrors;
   return errors === 0;
 }
-var checkGetDrugNamesHeaderAcceptEncoding = validate1110;
-function validate1110(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNamesHeaderAcceptEncoding = validate1260;
+function validate1260(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4528,11 +4531,11 @@ function validate1110(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1110.errors = vErrors;
+  validate1260.errors = vErrors;
   return errors === 0;
 }
-var checkGetMarketPathPlanYear = validate1111;
-function validate1111(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetMarketPathPlanYear = validate1261;
+function validate1261(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -4546,11 +4549,11 @@ function validate1111(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1900 }, message: "must be >= 1900" });
     }
   }
-  validate1111.errors = vErrors;
+  validate1261.errors = vErrors;
   return errors === 0;
 }
-var checkGetPlanQueryAsOf = validate1112;
-function validate1112(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetPlanQueryAsOf = validate1262;
+function validate1262(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4560,10 +4563,10 @@ function validate1112(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1112.errors = vErrors;
+  validate1262.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuote = validate1178;
+var checkGroupQuote = validate1328;
 var schema549 = { "type": "object", "additionalProperties": false, "required": ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "employees": { "type": "array", "items": { "type": "object", "additionalProperties": false, "properties": { "error": { "$ref": "#/$defs/Note" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "lowestSilver": { "$ref": "#/$defs/Dollars" }, "plan": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" } } }, "allowance": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "affordableCost": { "$ref": "#/$defs/Dollars" }, "isAffordable": { "type": "boolean" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" } } } }, "failedTotal": { "type": "integer", "format": "int32" }, "affordableTotal": { "type": "integer", "format": "int32" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/GroupQuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
 var schema263 = { "type": "object", "additionalProperties": false, "required": ["landscape"], "properties": { "publisher": { "$ref": "#/$defs/Label" }, "date": { "$ref": "#/$defs/Day" }, "landscape": { "type": "string", "enum": ["agrees", "differs", "unchecked"] }, "isEdited": { "type": "boolean" } } };
 function validate133(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
@@ -5093,7 +5096,7 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
   validate270.errors = vErrors;
   return errors === 0;
 }
-function validate1179(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1329(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5469,20 +5472,20 @@ function validate1179(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1179.errors = vErrors;
+  validate1329.errors = vErrors;
   return errors === 0;
 }
-function validate1178(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1328(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1179(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1179.errors : append(vErrors, validate1179.errors);
+  if (!validate1329(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1329.errors : append(vErrors, validate1329.errors);
     errors = vErrors.length;
   }
-  validate1178.errors = vErrors;
+  validate1328.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuoteRequest = validate1185;
+var checkGroupQuoteRequest = validate1335;
 var schema534 = { "type": "object", "additionalProperties": false, "required": ["kind", "employees"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "org": { "$ref": "#/$defs/Org" }, "employees": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/GroupEmployee" } } }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "contribution": { "type": "object", "additionalProperties": false, "properties": { "employee": { "$ref": "#/$defs/Contribution" }, "dependents": { "$ref": "#/$defs/Contribution" } } }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 1000 }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "include": { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["shares"] } } }, "allowance": { "$ref": "#/$defs/MonthlyPrice" } } };
 var schema537 = { "type": "object", "additionalProperties": false, "properties": { "people": { "type": "array", "maxItems": 50, "if": { "minItems": 51 }, "else": { "items": { "type": "object", "additionalProperties": false, "properties": { "age": { "type": "number" }, "usesTobacco": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] } } } } }, "county": { "type": "string", "maxLength": 64 }, "zipCode": { "type": "string", "maxLength": 64 }, "income": { "type": "number" }, "allowance": { "type": "number" } } };
 function validate257(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
@@ -5803,7 +5806,7 @@ function validate166(data, { instancePath = "", parentData, parentDataProperty, 
   validate166.errors = vErrors;
   return errors === 0;
 }
-function validate1186(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1336(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6235,22 +6238,22 @@ function validate1186(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1186.errors = vErrors;
+  validate1336.errors = vErrors;
   return errors === 0;
 }
-function validate1185(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1335(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1186(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1186.errors : append(vErrors, validate1186.errors);
+  if (!validate1336(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1336.errors : append(vErrors, validate1336.errors);
     errors = vErrors.length;
   }
-  validate1185.errors = vErrors;
+  validate1335.errors = vErrors;
   return errors === 0;
 }
-var checkHeaderText = validate1191;
+var checkHeaderText = validate1341;
 var pattern2 = new RegExp("^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$", "u");
-function validate1191(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1341(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -6263,11 +6266,11 @@ function validate1191(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1191.errors = vErrors;
+  validate1341.errors = vErrors;
   return errors === 0;
 }
-var checkHealth = validate1192;
-function validate1192(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkHealth = validate1342;
+function validate1342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6291,11 +6294,11 @@ function validate1192(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1192.errors = vErrors;
+  validate1342.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyKey = validate1113;
-function validate1113(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyKey = validate1263;
+function validate1263(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -6308,11 +6311,11 @@ function validate1113(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1113.errors = vErrors;
+  validate1263.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyReplayed = validate1114;
-function validate1114(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyReplayed = validate1264;
+function validate1264(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
@@ -6321,26 +6324,26 @@ function validate1114(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== true) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: true }, message: "must be equal to constant" });
   }
-  validate1114.errors = vErrors;
+  validate1264.errors = vErrors;
   return errors === 0;
 }
-var checkImportPlansQueryExisting = validate1115;
-var schema1202 = { "type": "string", "enum": ["keep", "replace"] };
-function validate1115(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkImportPlansQueryExisting = validate1265;
+var schema1274 = { "type": "string", "enum": ["keep", "replace"] };
+function validate1265(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "keep" || data === "replace")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1202.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1274.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1115.errors = vErrors;
+  validate1265.errors = vErrors;
   return errors === 0;
 }
-var checkIndexing = validate1193;
+var checkIndexing = validate1343;
 var schema250 = { "type": "object", "additionalProperties": false, "required": ["objectId", "committed", "searchable", "state"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "committed": { "type": "integer", "minimum": 1 }, "searchable": { "type": "integer", "minimum": 0 }, "state": { "type": "string", "enum": ["pending", "searchable", "failed"] }, "reason": { "type": "string" }, "timeline": { "$ref": "#/$defs/Timeline" }, "traceId": { "type": "string", "pattern": "^[0-9a-f]{32}$" } } };
-function validate1194(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1344(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6488,37 +6491,37 @@ function validate1194(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1194.errors = vErrors;
+  validate1344.errors = vErrors;
   return errors === 0;
 }
-function validate1193(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1343(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1194(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1194.errors : append(vErrors, validate1194.errors);
+  if (!validate1344(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1344.errors : append(vErrors, validate1344.errors);
     errors = vErrors.length;
   }
-  validate1193.errors = vErrors;
+  validate1343.errors = vErrors;
   return errors === 0;
 }
-var checkIndexingState = validate1116;
-var schema1203 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
-function validate1116(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIndexingState = validate1266;
+var schema1275 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
+function validate1266(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "pending" || data === "searchable" || data === "failed")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1203.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1275.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1116.errors = vErrors;
+  validate1266.errors = vErrors;
   return errors === 0;
 }
-var checkJsonPatch = validate1196;
+var checkJsonPatch = validate1346;
 var schema209 = { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "anyOf": [{ "title": "add, replace or test", "type": "object", "required": ["op", "path", "value"], "properties": { "op": { "type": "string", "enum": ["add", "replace", "test"] }, "path": { "$ref": "#/$defs/JsonPointer" }, "value": {} } }, { "title": "remove", "type": "object", "required": ["op", "path"], "properties": { "op": { "type": "string", "const": "remove" }, "path": { "$ref": "#/$defs/JsonPointer" } } }, { "title": "move or copy", "type": "object", "required": ["op", "from", "path"], "properties": { "op": { "type": "string", "enum": ["move", "copy"] }, "from": { "$ref": "#/$defs/JsonPointer" }, "path": { "$ref": "#/$defs/JsonPointer" } } }] } } };
 var pattern83 = new RegExp("^(?:/(?:[^~/]|~[01])*)*$", "u");
-function validate1197(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1347(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -6715,21 +6718,21 @@ function validate1197(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1197.errors = vErrors;
+  validate1347.errors = vErrors;
   return errors === 0;
 }
-function validate1196(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1346(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1197(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1197.errors : append(vErrors, validate1197.errors);
+  if (!validate1347(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1347.errors : append(vErrors, validate1347.errors);
     errors = vErrors.length;
   }
-  validate1196.errors = vErrors;
+  validate1346.errors = vErrors;
   return errors === 0;
 }
-var checkLimit = validate1117;
-function validate1117(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkLimit = validate1267;
+function validate1267(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -6743,11 +6746,11 @@ function validate1117(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1117.errors = vErrors;
+  validate1267.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAge = validate1118;
-function validate1118(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAge = validate1268;
+function validate1268(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -6799,12 +6802,12 @@ function validate1118(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1118.errors = vErrors;
+  validate1268.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAttribute = validate1119;
-var pattern294 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
-function validate1119(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAttribute = validate1269;
+var pattern340 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
+function validate1269(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -6837,7 +6840,7 @@ function validate1119(data, { instancePath = "", parentData, parentDataProperty,
           if (data0.length < 6 && func0(data0) < 3) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "minLength", params: { limit: 3 }, message: "must NOT have fewer than 3 characters" });
           }
-          if (!pattern294.test(data0)) {
+          if (!pattern340.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" + '"' });
           }
         } else {
@@ -6858,12 +6861,12 @@ function validate1119(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1119.errors = vErrors;
+  validate1269.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryFacets = validate1120;
-var schema1207 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
-function validate1120(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryFacets = validate1270;
+var schema1279 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
+function validate1270(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -6893,7 +6896,7 @@ function validate1120(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "planYear" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "issuer" || data0 === "planType")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1207.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1279.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -6910,19 +6913,19 @@ function validate1120(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1120.errors = vErrors;
+  validate1270.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryInclude = validate1121;
-var schema1208 = { "type": "array", "maxItems": 2, "if": { "minItems": 3 }, "else": { "items": { "type": "string", "enum": ["plan", "total"] } } };
-function validate1121(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryInclude = validate1271;
+var schema1280 = { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string", "enum": ["plan", "total", "meant"] } } };
+function validate1271(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
   let valid0 = true;
   const _errs2 = errors;
   if (Array.isArray(data)) {
-    if (data.length < 3) {
+    if (data.length < 4) {
       errors = (vErrors ??= []).push({});
     }
   }
@@ -6944,8 +6947,8 @@ function validate1121(data, { instancePath = "", parentData, parentDataProperty,
         if (typeof data0 !== "string") {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
-        if (!(data0 === "plan" || data0 === "total")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1208.else.items.enum }, message: "must be equal to one of the allowed values" });
+        if (!(data0 === "plan" || data0 === "total" || data0 === "meant")) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1280.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -6956,17 +6959,17 @@ function validate1121(data, { instancePath = "", parentData, parentDataProperty,
     errors = (vErrors ??= []).push({ instancePath, keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
   }
   if (Array.isArray(data)) {
-    if (data.length > 2) {
-      errors = (vErrors ??= []).push({ instancePath, keyword: "maxItems", params: { limit: 2 }, message: "must NOT have more than 2 items" });
+    if (data.length > 3) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "maxItems", params: { limit: 3 }, message: "must NOT have more than 3 items" });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1121.errors = vErrors;
+  validate1271.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMarket = validate1122;
-function validate1122(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMarket = validate1272;
+function validate1272(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7020,11 +7023,11 @@ function validate1122(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1122.errors = vErrors;
+  validate1272.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMetalLevel = validate1123;
-function validate1123(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMetalLevel = validate1273;
+function validate1273(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7078,11 +7081,11 @@ function validate1123(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1123.errors = vErrors;
+  validate1273.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryObjectId = validate1124;
-function validate1124(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryObjectId = validate1274;
+function validate1274(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7136,11 +7139,11 @@ function validate1124(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1124.errors = vErrors;
+  validate1274.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanType = validate1125;
-function validate1125(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanType = validate1275;
+function validate1275(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7153,11 +7156,11 @@ function validate1125(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1125.errors = vErrors;
+  validate1275.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanYear = validate1126;
-function validate1126(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanYear = validate1276;
+function validate1276(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7209,25 +7212,25 @@ function validate1126(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1126.errors = vErrors;
+  validate1276.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQuerySort = validate1127;
-var schema1217 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
-function validate1127(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQuerySort = validate1277;
+var schema1289 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
+function validate1277(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "objectId" || data === "planType" || data === "-planType" || data === "creationDate" || data === "-creationDate" || data === "planName" || data === "-planName" || data === "deductible" || data === "-deductible" || data === "outOfPocketLimit" || data === "-outOfPocketLimit" || data === "serviceCopay" || data === "-serviceCopay" || data === "premium" || data === "yearWithoutCare" || data === "yearWithDiabetes" || data === "yearAtMost")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1217.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1289.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1127.errors = vErrors;
+  validate1277.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryState = validate1128;
-function validate1128(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryState = validate1278;
+function validate1278(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7275,25 +7278,25 @@ function validate1128(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1128.errors = vErrors;
+  validate1278.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryVariant = validate1129;
-var schema1219 = { "type": "string", "enum": ["standard"] };
-function validate1129(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryVariant = validate1279;
+var schema1291 = { "type": "string", "enum": ["standard"] };
+function validate1279(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "standard")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1219.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1291.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1129.errors = vErrors;
+  validate1279.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryZipCode = validate1130;
-function validate1130(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryZipCode = validate1280;
+function validate1280(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7309,11 +7312,11 @@ function validate1130(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1130.errors = vErrors;
+  validate1280.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryAge = validate1131;
-function validate1131(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryAge = validate1281;
+function validate1281(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7327,39 +7330,39 @@ function validate1131(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
     }
   }
-  validate1131.errors = vErrors;
+  validate1281.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryExchange = validate1132;
-var schema1222 = { "type": "string", "enum": ["on", "any"] };
-function validate1132(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryExchange = validate1282;
+var schema1294 = { "type": "string", "enum": ["on", "any"] };
+function validate1282(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "on" || data === "any")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1222.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1294.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1132.errors = vErrors;
+  validate1282.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryMarket = validate1133;
-var schema1223 = { "type": "string", "enum": ["individual", "small-group"] };
-function validate1133(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryMarket = validate1283;
+var schema1295 = { "type": "string", "enum": ["individual", "small-group"] };
+function validate1283(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "individual" || data === "small-group")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1223.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1295.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1133.errors = vErrors;
+  validate1283.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryQuarter = validate1134;
-function validate1134(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryQuarter = validate1284;
+function validate1284(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7373,11 +7376,11 @@ function validate1134(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1134.errors = vErrors;
+  validate1284.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryWhatIfPercent = validate1135;
-function validate1135(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryWhatIfPercent = validate1285;
+function validate1285(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -7390,12 +7393,12 @@ function validate1135(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate1135.errors = vErrors;
+  validate1285.errors = vErrors;
   return errors === 0;
 }
-var checkLocation = validate1136;
+var checkLocation = validate1286;
 var formats2 = /^(?:[a-z][a-z0-9+\-.]*:)?(?:\/?\/(?:(?:[a-z0-9\-._~!$&'()*+,;=:]|%[0-9a-f]{2})*@)?(?:\[(?:(?:(?:(?:[0-9a-f]{1,4}:){6}|::(?:[0-9a-f]{1,4}:){5}|(?:[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){4}|(?:(?:[0-9a-f]{1,4}:){0,1}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){3}|(?:(?:[0-9a-f]{1,4}:){0,2}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){2}|(?:(?:[0-9a-f]{1,4}:){0,3}[0-9a-f]{1,4})?::[0-9a-f]{1,4}:|(?:(?:[0-9a-f]{1,4}:){0,4}[0-9a-f]{1,4})?::)(?:[0-9a-f]{1,4}:[0-9a-f]{1,4}|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?))|(?:(?:[0-9a-f]{1,4}:){0,5}[0-9a-f]{1,4})?::[0-9a-f]{1,4}|(?:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4})?::)|[Vv][0-9a-f]+\.[a-z0-9\-._~!$&'()*+,;=:]+)\]|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?)|(?:[a-z0-9\-._~!$&'"()*+,;=]|%[0-9a-f]{2})*)(?::\d*)?(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*|\/(?:(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?|(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?(?:\?(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?(?:#(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?$/i;
-function validate1136(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1286(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7405,12 +7408,12 @@ function validate1136(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1136.errors = vErrors;
+  validate1286.errors = vErrors;
   return errors === 0;
 }
-var checkMarketDeclaration = validate1199;
+var checkMarketDeclaration = validate1349;
 var schema258 = { "type": "object", "additionalProperties": false, "properties": { "benchmarkPlans": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["kind", "objectIds"], "properties": { "kind": { "type": "string", "enum": ["silver", "dental"] }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "objectIds": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } } } } } }, "zipCodes": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["zipCode", "counties"], "properties": { "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } } } } } }, "crosswalk": { "type": "array", "maxItems": 20000, "if": { "minItems": 20001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["from"], "properties": { "from": { "type": "string", "minLength": 1, "maxLength": 64 }, "to": { "type": "string", "minLength": 1, "maxLength": 64 }, "ageOffTo": { "type": "string", "minLength": 1, "maxLength": 64 }, "reason": { "type": "integer", "minimum": 0, "maximum": 99 }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "zipCodes": { "type": "array", "minItems": 1, "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" } } } } } } }, "sources": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["source"], "properties": { "source": { "$ref": "#/$defs/PlanSource" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "fingerprints": { "type": "array", "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "type": "integer", "minimum": 0, "maximum": 4294967295 } } } } } } } } };
-function validate1200(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1350(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -8118,20 +8121,20 @@ function validate1200(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1200.errors = vErrors;
+  validate1350.errors = vErrors;
   return errors === 0;
 }
-function validate1199(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1349(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1200(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1200.errors : append(vErrors, validate1200.errors);
+  if (!validate1350(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1350.errors : append(vErrors, validate1350.errors);
     errors = vErrors.length;
   }
-  validate1199.errors = vErrors;
+  validate1349.errors = vErrors;
   return errors === 0;
 }
-var checkMarketPositions = validate1203;
+var checkMarketPositions = validate1353;
 var schema287 = { "type": "object", "additionalProperties": false, "required": ["state", "planYear", "market", "age", "ratingAreas", "assumptions", "items"], "properties": { "state": { "type": "string" }, "planYear": { "type": "integer", "format": "int32" }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "quarter": { "type": "integer", "format": "int32" }, "age": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "ratingAreas": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["ratingArea", "counties", "benchmarks"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "benchmarks": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["counties"], "properties": { "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "premium": { "$ref": "#/$defs/Dollars" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "objectId": { "type": "string" } } } } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "items": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "positions"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "variant": { "type": "string" }, "positions": { "type": "array", "items": { "$ref": "#/$defs/AreaPosition" } } } } } } };
 var schema291 = { "type": "string", "enum": ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] };
 var schema294 = { "type": "object", "additionalProperties": false, "required": ["ratingArea", "countyCount", "isWholeArea"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "countyCount": { "type": "integer", "format": "int32" }, "isWholeArea": { "type": "boolean" }, "premium": { "$ref": "#/$defs/Dollars" }, "noPremium": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] }, "rank": { "type": "integer", "format": "int32" }, "rankedCount": { "type": "integer", "format": "int32" }, "unpricedCount": { "type": "integer", "format": "int32" }, "aboveLowest": { "$ref": "#/$defs/Dollars" }, "aboveBenchmark": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "type": "number" }, "max": { "type": "number" } } }, "noBenchmark": { "$ref": "#/$defs/NoBenchmarkReason" }, "previous": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "change": { "type": "number" }, "changePercent": { "type": "number" } } } } } };
@@ -8337,7 +8340,7 @@ function validate151(data, { instancePath = "", parentData, parentDataProperty, 
   validate151.errors = vErrors;
   return errors === 0;
 }
-function validate1204(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1354(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -8642,22 +8645,22 @@ function validate1204(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1204.errors = vErrors;
+  validate1354.errors = vErrors;
   return errors === 0;
 }
-function validate1203(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1353(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1204(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1204.errors : append(vErrors, validate1204.errors);
+  if (!validate1354(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1354.errors : append(vErrors, validate1354.errors);
     errors = vErrors.length;
   }
-  validate1203.errors = vErrors;
+  validate1353.errors = vErrors;
   return errors === 0;
 }
-var checkMergePatch = validate1209;
+var checkMergePatch = validate1359;
 var schema207 = { "type": "object", "additionalProperties": true, "properties": { "planType": { "type": ["string", "null"] }, "creationDate": { "type": ["string", "null"] }, "planName": { "type": ["string", "null"] }, "issuer": { "type": ["string", "null"] }, "planYear": { "type": ["integer", "null"] }, "validFrom": { "type": ["string", "null"] }, "validTo": { "type": ["string", "null"] }, "state": { "type": ["string", "null"] }, "market": { "type": ["string", "null"] }, "metalLevel": { "type": ["string", "null"] }, "documents": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "attributes": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "premiums": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "ehbShare": { "type": ["number", "null"] }, "offeredTo": { "type": ["string", "null"] }, "birthCost": { "type": ["number", "null"] }, "diabetesCost": { "type": ["number", "null"] }, "fractureCost": { "type": ["number", "null"] }, "planCostShares": { "type": ["object", "null"], "additionalProperties": true }, "linkedPlanServices": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "benefits": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } } } };
-function validate1209(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1359(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -8923,21 +8926,21 @@ function validate1209(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1209.errors = vErrors;
+  validate1359.errors = vErrors;
   return errors === 0;
 }
-var checkMetrics = validate1210;
-function validate1210(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMetrics = validate1360;
+function validate1360(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1210.errors = vErrors;
+  validate1360.errors = vErrors;
   return errors === 0;
 }
-var checkMonthlyPrice = validate1211;
-function validate1211(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMonthlyPrice = validate1361;
+function validate1361(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -8950,21 +8953,21 @@ function validate1211(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate1211.errors = vErrors;
+  validate1361.errors = vErrors;
   return errors === 0;
 }
-var checkNextLink = validate1137;
-function validate1137(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkNextLink = validate1287;
+function validate1287(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1137.errors = vErrors;
+  validate1287.errors = vErrors;
   return errors === 0;
 }
-var checkObjectId = validate1212;
-function validate1212(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkObjectId = validate1362;
+function validate1362(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -8980,11 +8983,11 @@ function validate1212(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1212.errors = vErrors;
+  validate1362.errors = vErrors;
   return errors === 0;
 }
-var checkOrg = validate1213;
-function validate1213(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkOrg = validate1363;
+function validate1363(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -9000,14 +9003,14 @@ function validate1213(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1213.errors = vErrors;
+  validate1363.errors = vErrors;
   return errors === 0;
 }
-var checkPipeline = validate1214;
-var schema687 = { "type": "object", "additionalProperties": false, "required": ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "store": { "type": "object", "additionalProperties": false, "properties": { "id": { "type": "string" }, "refusal": { "type": "string" } } }, "generation": { "type": "string" }, "search": { "$ref": "#/$defs/Backlog" }, "history": { "$ref": "#/$defs/Backlog" }, "stream": { "type": "object", "additionalProperties": false, "required": ["entries", "bytes", "limitBytes"], "properties": { "entries": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "oldestAt": { "type": "string", "format": "date-time" }, "newestAt": { "type": "string", "format": "date-time" } } }, "memory": { "type": "object", "additionalProperties": false, "required": ["usedBytes", "warnings"], "properties": { "usedBytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "durability": { "type": "object", "additionalProperties": false, "required": ["evictionPolicy", "appendOnly", "warnings"], "properties": { "evictionPolicy": { "type": "string" }, "appendOnly": { "type": "boolean" }, "fsync": { "type": "string" }, "replicas": { "type": "object", "additionalProperties": false, "required": ["required", "known"], "properties": { "required": { "type": "integer", "minimum": 0 }, "known": { "type": "integer", "minimum": 0 } } }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "clock": { "type": "object", "additionalProperties": false, "required": ["offsetSeconds", "warnings"], "properties": { "offsetSeconds": { "type": "number" }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "settings": { "type": "object", "additionalProperties": false, "required": ["warnings"], "properties": { "warnings": { "type": "array", "items": { "type": "string" } } } }, "rebuild": { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "plans", "rejected"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejected": { "type": "integer", "minimum": 0 } } }, "relay": { "type": "object", "additionalProperties": false, "properties": { "waiting": { "type": "integer", "minimum": 0 }, "oldestAt": { "type": "string", "format": "date-time" }, "oldestAgeSeconds": { "type": "number", "minimum": 0 } } }, "broker": { "type": "object", "additionalProperties": false, "required": ["observedAt", "queues", "deadLetters"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "queues": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "messages"], "properties": { "name": { "type": "string" }, "messages": { "type": "integer", "minimum": 0 } } } }, "deadLetters": { "type": "integer", "minimum": 0 } } }, "deadLetters": { "type": "object", "additionalProperties": false, "required": ["stored", "bytes", "redriving"], "properties": { "stored": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "redriving": { "type": "integer", "minimum": 0 } } }, "pauses": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["process", "part", "reason", "since", "seenAt"], "properties": { "process": { "type": "string" }, "part": { "type": "string" }, "reason": { "type": "string" }, "since": { "type": "string", "format": "date-time" }, "seenAt": { "type": "string", "format": "date-time" } } } }, "historyLost": { "type": "object", "additionalProperties": false, "required": ["foundAt", "before"], "properties": { "foundAt": { "type": "string", "format": "date-time" }, "before": { "type": "string", "format": "date-time" } } }, "drift": { "type": "object", "additionalProperties": false, "required": ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "buckets": { "type": "integer", "minimum": 0 }, "plans": { "type": "integer", "minimum": 0 }, "documents": { "type": "integer", "minimum": 0 }, "behind": { "type": "integer", "minimum": 0 }, "repairs": { "type": "integer", "minimum": 0 } } } } };
-var schema691 = { "type": "string", "enum": ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
+var checkPipeline = validate1364;
+var schema691 = { "type": "object", "additionalProperties": false, "required": ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "store": { "type": "object", "additionalProperties": false, "properties": { "id": { "type": "string" }, "refusal": { "type": "string" } } }, "generation": { "type": "string" }, "search": { "$ref": "#/$defs/Backlog" }, "history": { "$ref": "#/$defs/Backlog" }, "stream": { "type": "object", "additionalProperties": false, "required": ["entries", "bytes", "limitBytes"], "properties": { "entries": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "oldestAt": { "type": "string", "format": "date-time" }, "newestAt": { "type": "string", "format": "date-time" } } }, "memory": { "type": "object", "additionalProperties": false, "required": ["usedBytes", "warnings"], "properties": { "usedBytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "durability": { "type": "object", "additionalProperties": false, "required": ["evictionPolicy", "appendOnly", "warnings"], "properties": { "evictionPolicy": { "type": "string" }, "appendOnly": { "type": "boolean" }, "fsync": { "type": "string" }, "replicas": { "type": "object", "additionalProperties": false, "required": ["required", "known"], "properties": { "required": { "type": "integer", "minimum": 0 }, "known": { "type": "integer", "minimum": 0 } } }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "clock": { "type": "object", "additionalProperties": false, "required": ["offsetSeconds", "warnings"], "properties": { "offsetSeconds": { "type": "number" }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "settings": { "type": "object", "additionalProperties": false, "required": ["warnings"], "properties": { "warnings": { "type": "array", "items": { "type": "string" } } } }, "rebuild": { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "plans", "rejected"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejected": { "type": "integer", "minimum": 0 } } }, "relay": { "type": "object", "additionalProperties": false, "properties": { "waiting": { "type": "integer", "minimum": 0 }, "oldestAt": { "type": "string", "format": "date-time" }, "oldestAgeSeconds": { "type": "number", "minimum": 0 } } }, "broker": { "type": "object", "additionalProperties": false, "required": ["observedAt", "queues", "deadLetters"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "queues": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "messages"], "properties": { "name": { "type": "string" }, "messages": { "type": "integer", "minimum": 0 } } } }, "deadLetters": { "type": "integer", "minimum": 0 } } }, "deadLetters": { "type": "object", "additionalProperties": false, "required": ["stored", "bytes", "redriving"], "properties": { "stored": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "redriving": { "type": "integer", "minimum": 0 } } }, "pauses": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["process", "part", "reason", "since", "seenAt"], "properties": { "process": { "type": "string" }, "part": { "type": "string" }, "reason": { "type": "string" }, "since": { "type": "string", "format": "date-time" }, "seenAt": { "type": "string", "format": "date-time" } } } }, "historyLost": { "type": "object", "additionalProperties": false, "required": ["foundAt", "before"], "properties": { "foundAt": { "type": "string", "format": "date-time" }, "before": { "type": "string", "format": "date-time" } } }, "drift": { "type": "object", "additionalProperties": false, "required": ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "buckets": { "type": "integer", "minimum": 0 }, "plans": { "type": "integer", "minimum": 0 }, "documents": { "type": "integer", "minimum": 0 }, "behind": { "type": "integer", "minimum": 0 }, "repairs": { "type": "integer", "minimum": 0 } } } } };
+var schema695 = { "type": "string", "enum": ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
 var pattern176 = new RegExp("^[0-9]{1,16}$", "u");
-function validate1215(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1365(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9048,7 +9051,7 @@ function validate1215(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "pauses" }, message: "must have required property '" + "pauses" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema687.properties, key0)) {
+      if (!func3.call(schema691.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["observedAt", "store", "generation", "search", "history", "stream", "memory", "durability", "clock", "settings", "rebuild", "relay", "broker", "deadLetters", "pauses", "historyLost", "drift"] }, message: "must NOT have additional properties" });
       }
     }
@@ -9526,7 +9529,7 @@ function validate1215(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/state", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data44 === "wanted" || data44 === "filling" || data44 === "auditing" || data44 === "swapping" || data44 === "abandoning" || data44 === "ended")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/state", keyword: "enum", params: { allowedValues: schema691.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/state", keyword: "enum", params: { allowedValues: schema695.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data42.plans !== undefined && func3.call(data42, "plans")) {
@@ -9971,21 +9974,21 @@ function validate1215(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1215.errors = vErrors;
+  validate1365.errors = vErrors;
   return errors === 0;
 }
-function validate1214(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1364(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1215(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1215.errors : append(vErrors, validate1215.errors);
+  if (!validate1365(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1365.errors : append(vErrors, validate1365.errors);
     errors = vErrors.length;
   }
-  validate1214.errors = vErrors;
+  validate1364.errors = vErrors;
   return errors === 0;
 }
-var checkPlaces = validate1217;
-function validate289(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlaces = validate1367;
+function validate290(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10094,10 +10097,10 @@ function validate289(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate289.errors = vErrors;
+  validate290.errors = vErrors;
   return errors === 0;
 }
-function validate1218(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1368(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10133,8 +10136,8 @@ function validate1218(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate289(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate289.errors : append(vErrors, validate289.errors);
+            if (!validate290(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate290.errors : append(vErrors, validate290.errors);
               errors = vErrors.length;
             }
           }
@@ -10161,21 +10164,21 @@ function validate1218(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1218.errors = vErrors;
+  validate1368.errors = vErrors;
   return errors === 0;
 }
-function validate1217(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1367(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1218(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1218.errors : append(vErrors, validate1218.errors);
+  if (!validate1368(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1368.errors : append(vErrors, validate1368.errors);
     errors = vErrors.length;
   }
-  validate1217.errors = vErrors;
+  validate1367.errors = vErrors;
   return errors === 0;
 }
-var checkPlan = validate1221;
-function validate1222(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlan = validate1371;
+function validate1372(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10719,31 +10722,31 @@ function validate1222(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1222.errors = vErrors;
+  validate1372.errors = vErrors;
   return errors === 0;
 }
-function validate1221(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1371(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1222(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1222.errors : append(vErrors, validate1222.errors);
+  if (!validate1372(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1372.errors : append(vErrors, validate1372.errors);
     errors = vErrors.length;
   }
-  validate1221.errors = vErrors;
+  validate1371.errors = vErrors;
   return errors === 0;
 }
-var checkPlanMerge = validate1228;
-function validate1228(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanMerge = validate1378;
+function validate1378(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {} else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1228.errors = vErrors;
+  validate1378.errors = vErrors;
   return errors === 0;
 }
-var checkPlanObject = validate1229;
-function validate1230(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanObject = validate1379;
+function validate1380(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -10815,20 +10818,20 @@ function validate1230(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
   }
-  validate1230.errors = vErrors;
+  validate1380.errors = vErrors;
   return errors === 0;
 }
-function validate1229(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1379(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1230(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1230.errors : append(vErrors, validate1230.errors);
+  if (!validate1380(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1380.errors : append(vErrors, validate1380.errors);
     errors = vErrors.length;
   }
-  validate1229.errors = vErrors;
+  validate1379.errors = vErrors;
   return errors === 0;
 }
-var checkPlanPage = validate1237;
+var checkPlanPage = validate1387;
 var schema587 = { "type": "object", "additionalProperties": false, "required": ["objectId", "_org", "planType", "creationDate", "revision", "etag"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "planType": { "type": "string" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "state": { "type": "string" }, "metalLevel": { "type": "string" }, "deductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "serviceCopay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "premium": { "$ref": "#/$defs/Amount" }, "yearWithoutCare": { "$ref": "#/$defs/Amount" }, "yearWithDiabetes": { "$ref": "#/$defs/Amount" }, "yearAtMost": { "$ref": "#/$defs/Amount" }, "plan": { "$ref": "#/$defs/Plan" }, "highlights": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string" } } } } };
 function validate281(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -11163,7 +11166,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
   validate281.errors = vErrors;
   return errors === 0;
 }
-function validate1238(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1388(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11171,8 +11174,8 @@ function validate1238(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!(key0 === "items" || key0 === "cursor" || key0 === "total" || key0 === "unmatched" || key0 === "needsZipCode" || key0 === "facets")) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["items", "cursor", "total", "unmatched", "needsZipCode", "facets"] }, message: "must NOT have additional properties" });
+      if (!(key0 === "items" || key0 === "cursor" || key0 === "total" || key0 === "meant" || key0 === "unmatched" || key0 === "needsZipCode" || key0 === "facets")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["items", "cursor", "total", "meant", "unmatched", "needsZipCode", "facets"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.items !== undefined && func3.call(data, "items")) {
@@ -11235,43 +11238,48 @@ function validate1238(data, { instancePath = "", parentData, parentDataProperty,
         }
       }
     }
+    if (data.meant !== undefined && func3.call(data, "meant")) {
+      if (typeof data.meant !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/meant", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
     if (data.unmatched !== undefined && func3.call(data, "unmatched")) {
-      let data4 = data.unmatched;
-      const _errs15 = errors;
-      let valid5 = true;
-      const _errs16 = errors;
-      if (Array.isArray(data4)) {
-        if (data4.length < 51) {
+      let data5 = data.unmatched;
+      const _errs18 = errors;
+      let valid6 = true;
+      const _errs19 = errors;
+      if (Array.isArray(data5)) {
+        if (data5.length < 51) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid1 = _errs16 === errors;
-      errors = _errs15;
+      var _valid1 = _errs19 === errors;
+      errors = _errs18;
       if (vErrors !== null) {
-        if (_errs15) {
-          vErrors.length = _errs15;
+        if (_errs18) {
+          vErrors.length = _errs18;
         } else {
           vErrors = null;
         }
       }
       if (!_valid1) {
-        const _errs17 = errors;
-        if (Array.isArray(data4)) {
-          const len1 = data4.length;
+        const _errs20 = errors;
+        if (Array.isArray(data5)) {
+          const len1 = data5.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (typeof data4[i1] !== "string") {
+            if (typeof data5[i1] !== "string") {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/unmatched/" + i1, keyword: "type", params: { type: "string" }, message: "must be string" });
             }
           }
         }
-        var _valid1 = _errs17 === errors;
-        valid5 = _valid1;
+        var _valid1 = _errs20 === errors;
+        valid6 = _valid1;
       }
-      if (!valid5) {
+      if (!valid6) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/unmatched", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data4)) {
-        if (data4.length > 50) {
+      if (Array.isArray(data5)) {
+        if (data5.length > 50) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/unmatched", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" });
         }
       } else {
@@ -11284,62 +11292,62 @@ function validate1238(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.facets !== undefined && func3.call(data, "facets")) {
-      let data7 = data.facets;
-      if (data7 && typeof data7 == "object" && !Array.isArray(data7)) {
-        for (const key1 of Object.keys(data7)) {
+      let data8 = data.facets;
+      if (data8 && typeof data8 == "object" && !Array.isArray(data8)) {
+        for (const key1 of Object.keys(data8)) {
           if (!(key1 === "planYear" || key1 === "state" || key1 === "market" || key1 === "metalLevel" || key1 === "issuer" || key1 === "planType")) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["planYear", "state", "market", "metalLevel", "issuer", "planType"] }, message: "must NOT have additional properties" });
           }
         }
-        if (data7.planYear !== undefined && func3.call(data7, "planYear")) {
-          let data8 = data7.planYear;
-          const _errs28 = errors;
-          let valid10 = true;
-          const _errs29 = errors;
-          if (Array.isArray(data8)) {
-            if (data8.length < 51) {
+        if (data8.planYear !== undefined && func3.call(data8, "planYear")) {
+          let data9 = data8.planYear;
+          const _errs31 = errors;
+          let valid11 = true;
+          const _errs32 = errors;
+          if (Array.isArray(data9)) {
+            if (data9.length < 51) {
               errors = (vErrors ??= []).push({});
             }
           }
-          var _valid2 = _errs29 === errors;
-          errors = _errs28;
+          var _valid2 = _errs32 === errors;
+          errors = _errs31;
           if (vErrors !== null) {
-            if (_errs28) {
-              vErrors.length = _errs28;
+            if (_errs31) {
+              vErrors.length = _errs31;
             } else {
               vErrors = null;
             }
           }
           if (!_valid2) {
-            const _errs30 = errors;
-            if (Array.isArray(data8)) {
-              const len2 = data8.length;
+            const _errs33 = errors;
+            if (Array.isArray(data9)) {
+              const len2 = data9.length;
               for (let i2 = 0;i2 < len2; i2++) {
-                let data9 = data8[i2];
-                if (data9 && typeof data9 == "object" && !Array.isArray(data9)) {
-                  if (data9.value === undefined || !func3.call(data9, "value")) {
+                let data10 = data9[i2];
+                if (data10 && typeof data10 == "object" && !Array.isArray(data10)) {
+                  if (data10.value === undefined || !func3.call(data10, "value")) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planYear/" + i2, keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" });
                   }
-                  if (data9.count === undefined || !func3.call(data9, "count")) {
+                  if (data10.count === undefined || !func3.call(data10, "count")) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planYear/" + i2, keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" });
                   }
-                  for (const key2 of Object.keys(data9)) {
+                  for (const key2 of Object.keys(data10)) {
                     if (!(key2 === "value" || key2 === "count")) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planYear/" + i2, keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["value", "count"] }, message: "must NOT have additional properties" });
                     }
                   }
-                  if (data9.value !== undefined && func3.call(data9, "value")) {
-                    if (typeof data9.value !== "string") {
+                  if (data10.value !== undefined && func3.call(data10, "value")) {
+                    if (typeof data10.value !== "string") {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planYear/" + i2 + "/value", keyword: "type", params: { type: "string" }, message: "must be string" });
                     }
                   }
-                  if (data9.count !== undefined && func3.call(data9, "count")) {
-                    let data11 = data9.count;
-                    if (!(typeof data11 == "number" && (!(data11 % 1) && !isNaN(data11)) && isFinite(data11))) {
+                  if (data10.count !== undefined && func3.call(data10, "count")) {
+                    let data12 = data10.count;
+                    if (!(typeof data12 == "number" && (!(data12 % 1) && !isNaN(data12)) && isFinite(data12))) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planYear/" + i2 + "/count", keyword: "type", params: { type: "integer" }, message: "must be integer" });
                     }
-                    if (typeof data11 == "number" && isFinite(data11)) {
-                      if (data11 < 1 || isNaN(data11)) {
+                    if (typeof data12 == "number" && isFinite(data12)) {
+                      if (data12 < 1 || isNaN(data12)) {
                         errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planYear/" + i2 + "/count", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
                       }
                     }
@@ -11349,69 +11357,69 @@ function validate1238(data, { instancePath = "", parentData, parentDataProperty,
                 }
               }
             }
-            var _valid2 = _errs30 === errors;
-            valid10 = _valid2;
+            var _valid2 = _errs33 === errors;
+            valid11 = _valid2;
           }
-          if (!valid10) {
+          if (!valid11) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planYear", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
           }
-          if (Array.isArray(data8)) {
-            if (data8.length > 50) {
+          if (Array.isArray(data9)) {
+            if (data9.length > 50) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planYear", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planYear", keyword: "type", params: { type: "array" }, message: "must be array" });
           }
         }
-        if (data7.state !== undefined && func3.call(data7, "state")) {
-          let data12 = data7.state;
-          const _errs41 = errors;
-          let valid15 = true;
-          const _errs42 = errors;
-          if (Array.isArray(data12)) {
-            if (data12.length < 51) {
+        if (data8.state !== undefined && func3.call(data8, "state")) {
+          let data13 = data8.state;
+          const _errs44 = errors;
+          let valid16 = true;
+          const _errs45 = errors;
+          if (Array.isArray(data13)) {
+            if (data13.length < 51) {
               errors = (vErrors ??= []).push({});
             }
           }
-          var _valid3 = _errs42 === errors;
-          errors = _errs41;
+          var _valid3 = _errs45 === errors;
+          errors = _errs44;
           if (vErrors !== null) {
-            if (_errs41) {
-              vErrors.length = _errs41;
+            if (_errs44) {
+              vErrors.length = _errs44;
             } else {
               vErrors = null;
             }
           }
           if (!_valid3) {
-            const _errs43 = errors;
-            if (Array.isArray(data12)) {
-              const len3 = data12.length;
+            const _errs46 = errors;
+            if (Array.isArray(data13)) {
+              const len3 = data13.length;
               for (let i3 = 0;i3 < len3; i3++) {
-                let data13 = data12[i3];
-                if (data13 && typeof data13 == "object" && !Array.isArray(data13)) {
-                  if (data13.value === undefined || !func3.call(data13, "value")) {
+                let data14 = data13[i3];
+                if (data14 && typeof data14 == "object" && !Array.isArray(data14)) {
+                  if (data14.value === undefined || !func3.call(data14, "value")) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/state/" + i3, keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" });
                   }
-                  if (data13.count === undefined || !func3.call(data13, "count")) {
+                  if (data14.count === undefined || !func3.call(data14, "count")) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/state/" + i3, keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" });
                   }
-                  for (const key3 of Object.keys(data13)) {
+                  for (const key3 of Object.keys(data14)) {
                     if (!(key3 === "value" || key3 === "count")) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/state/" + i3, keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["value", "count"] }, message: "must NOT have additional properties" });
                     }
                   }
-                  if (data13.value !== undefined && func3.call(data13, "value")) {
-                    if (typeof data13.value !== "string") {
+                  if (data14.value !== undefined && func3.call(data14, "value")) {
+                    if (typeof data14.value !== "string") {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/state/" + i3 + "/value", keyword: "type", params: { type: "string" }, message: "must be string" });
                     }
                   }
-                  if (data13.count !== undefined && func3.call(data13, "count")) {
-                    let data15 = data13.count;
-                    if (!(typeof data15 == "number" && (!(data15 % 1) && !isNaN(data15)) && isFinite(data15))) {
+                  if (data14.count !== undefined && func3.call(data14, "count")) {
+                    let data16 = data14.count;
+                    if (!(typeof data16 == "number" && (!(data16 % 1) && !isNaN(data16)) && isFinite(data16))) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/state/" + i3 + "/count", keyword: "type", params: { type: "integer" }, message: "must be integer" });
                     }
-                    if (typeof data15 == "number" && isFinite(data15)) {
-                      if (data15 < 1 || isNaN(data15)) {
+                    if (typeof data16 == "number" && isFinite(data16)) {
+                      if (data16 < 1 || isNaN(data16)) {
                         errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/state/" + i3 + "/count", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
                       }
                     }
@@ -11421,69 +11429,69 @@ function validate1238(data, { instancePath = "", parentData, parentDataProperty,
                 }
               }
             }
-            var _valid3 = _errs43 === errors;
-            valid15 = _valid3;
+            var _valid3 = _errs46 === errors;
+            valid16 = _valid3;
           }
-          if (!valid15) {
+          if (!valid16) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/state", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
           }
-          if (Array.isArray(data12)) {
-            if (data12.length > 50) {
+          if (Array.isArray(data13)) {
+            if (data13.length > 50) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/state", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/state", keyword: "type", params: { type: "array" }, message: "must be array" });
           }
         }
-        if (data7.market !== undefined && func3.call(data7, "market")) {
-          let data16 = data7.market;
-          const _errs54 = errors;
-          let valid20 = true;
-          const _errs55 = errors;
-          if (Array.isArray(data16)) {
-            if (data16.length < 51) {
+        if (data8.market !== undefined && func3.call(data8, "market")) {
+          let data17 = data8.market;
+          const _errs57 = errors;
+          let valid21 = true;
+          const _errs58 = errors;
+          if (Array.isArray(data17)) {
+            if (data17.length < 51) {
               errors = (vErrors ??= []).push({});
             }
           }
-          var _valid4 = _errs55 === errors;
-          errors = _errs54;
+          var _valid4 = _errs58 === errors;
+          errors = _errs57;
           if (vErrors !== null) {
-            if (_errs54) {
-              vErrors.length = _errs54;
+            if (_errs57) {
+              vErrors.length = _errs57;
             } else {
               vErrors = null;
             }
           }
           if (!_valid4) {
-            const _errs56 = errors;
-            if (Array.isArray(data16)) {
-              const len4 = data16.length;
+            const _errs59 = errors;
+            if (Array.isArray(data17)) {
+              const len4 = data17.length;
               for (let i4 = 0;i4 < len4; i4++) {
-                let data17 = data16[i4];
-                if (data17 && typeof data17 == "object" && !Array.isArray(data17)) {
-                  if (data17.value === undefined || !func3.call(data17, "value")) {
+                let data18 = data17[i4];
+                if (data18 && typeof data18 == "object" && !Array.isArray(data18)) {
+                  if (data18.value === undefined || !func3.call(data18, "value")) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/market/" + i4, keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" });
                   }
-                  if (data17.count === undefined || !func3.call(data17, "count")) {
+                  if (data18.count === undefined || !func3.call(data18, "count")) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/market/" + i4, keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" });
                   }
-                  for (const key4 of Object.keys(data17)) {
+                  for (const key4 of Object.keys(data18)) {
                     if (!(key4 === "value" || key4 === "count")) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/market/" + i4, keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["value", "count"] }, message: "must NOT have additional properties" });
                     }
                   }
-                  if (data17.value !== undefined && func3.call(data17, "value")) {
-                    if (typeof data17.value !== "string") {
+                  if (data18.value !== undefined && func3.call(data18, "value")) {
+                    if (typeof data18.value !== "string") {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/market/" + i4 + "/value", keyword: "type", params: { type: "string" }, message: "must be string" });
                     }
                   }
-                  if (data17.count !== undefined && func3.call(data17, "count")) {
-                    let data19 = data17.count;
-                    if (!(typeof data19 == "number" && (!(data19 % 1) && !isNaN(data19)) && isFinite(data19))) {
+                  if (data18.count !== undefined && func3.call(data18, "count")) {
+                    let data20 = data18.count;
+                    if (!(typeof data20 == "number" && (!(data20 % 1) && !isNaN(data20)) && isFinite(data20))) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/market/" + i4 + "/count", keyword: "type", params: { type: "integer" }, message: "must be integer" });
                     }
-                    if (typeof data19 == "number" && isFinite(data19)) {
-                      if (data19 < 1 || isNaN(data19)) {
+                    if (typeof data20 == "number" && isFinite(data20)) {
+                      if (data20 < 1 || isNaN(data20)) {
                         errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/market/" + i4 + "/count", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
                       }
                     }
@@ -11493,69 +11501,69 @@ function validate1238(data, { instancePath = "", parentData, parentDataProperty,
                 }
               }
             }
-            var _valid4 = _errs56 === errors;
-            valid20 = _valid4;
+            var _valid4 = _errs59 === errors;
+            valid21 = _valid4;
           }
-          if (!valid20) {
+          if (!valid21) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/market", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
           }
-          if (Array.isArray(data16)) {
-            if (data16.length > 50) {
+          if (Array.isArray(data17)) {
+            if (data17.length > 50) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/market", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/market", keyword: "type", params: { type: "array" }, message: "must be array" });
           }
         }
-        if (data7.metalLevel !== undefined && func3.call(data7, "metalLevel")) {
-          let data20 = data7.metalLevel;
-          const _errs67 = errors;
-          let valid25 = true;
-          const _errs68 = errors;
-          if (Array.isArray(data20)) {
-            if (data20.length < 51) {
+        if (data8.metalLevel !== undefined && func3.call(data8, "metalLevel")) {
+          let data21 = data8.metalLevel;
+          const _errs70 = errors;
+          let valid26 = true;
+          const _errs71 = errors;
+          if (Array.isArray(data21)) {
+            if (data21.length < 51) {
               errors = (vErrors ??= []).push({});
             }
           }
-          var _valid5 = _errs68 === errors;
-          errors = _errs67;
+          var _valid5 = _errs71 === errors;
+          errors = _errs70;
           if (vErrors !== null) {
-            if (_errs67) {
-              vErrors.length = _errs67;
+            if (_errs70) {
+              vErrors.length = _errs70;
             } else {
               vErrors = null;
             }
           }
           if (!_valid5) {
-            const _errs69 = errors;
-            if (Array.isArray(data20)) {
-              const len5 = data20.length;
+            const _errs72 = errors;
+            if (Array.isArray(data21)) {
+              const len5 = data21.length;
               for (let i5 = 0;i5 < len5; i5++) {
-                let data21 = data20[i5];
-                if (data21 && typeof data21 == "object" && !Array.isArray(data21)) {
-                  if (data21.value === undefined || !func3.call(data21, "value")) {
+                let data22 = data21[i5];
+                if (data22 && typeof data22 == "object" && !Array.isArray(data22)) {
+                  if (data22.value === undefined || !func3.call(data22, "value")) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/metalLevel/" + i5, keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" });
                   }
-                  if (data21.count === undefined || !func3.call(data21, "count")) {
+                  if (data22.count === undefined || !func3.call(data22, "count")) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/metalLevel/" + i5, keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" });
                   }
-                  for (const key5 of Object.keys(data21)) {
+                  for (const key5 of Object.keys(data22)) {
                     if (!(key5 === "value" || key5 === "count")) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/metalLevel/" + i5, keyword: "additionalProperties", params: { additionalProperty: key5, allowed: ["value", "count"] }, message: "must NOT have additional properties" });
                     }
                   }
-                  if (data21.value !== undefined && func3.call(data21, "value")) {
-                    if (typeof data21.value !== "string") {
+                  if (data22.value !== undefined && func3.call(data22, "value")) {
+                    if (typeof data22.value !== "string") {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/metalLevel/" + i5 + "/value", keyword: "type", params: { type: "string" }, message: "must be string" });
                     }
                   }
-                  if (data21.count !== undefined && func3.call(data21, "count")) {
-                    let data23 = data21.count;
-                    if (!(typeof data23 == "number" && (!(data23 % 1) && !isNaN(data23)) && isFinite(data23))) {
+                  if (data22.count !== undefined && func3.call(data22, "count")) {
+                    let data24 = data22.count;
+                    if (!(typeof data24 == "number" && (!(data24 % 1) && !isNaN(data24)) && isFinite(data24))) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/metalLevel/" + i5 + "/count", keyword: "type", params: { type: "integer" }, message: "must be integer" });
                     }
-                    if (typeof data23 == "number" && isFinite(data23)) {
-                      if (data23 < 1 || isNaN(data23)) {
+                    if (typeof data24 == "number" && isFinite(data24)) {
+                      if (data24 < 1 || isNaN(data24)) {
                         errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/metalLevel/" + i5 + "/count", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
                       }
                     }
@@ -11565,69 +11573,69 @@ function validate1238(data, { instancePath = "", parentData, parentDataProperty,
                 }
               }
             }
-            var _valid5 = _errs69 === errors;
-            valid25 = _valid5;
+            var _valid5 = _errs72 === errors;
+            valid26 = _valid5;
           }
-          if (!valid25) {
+          if (!valid26) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/metalLevel", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
           }
-          if (Array.isArray(data20)) {
-            if (data20.length > 50) {
+          if (Array.isArray(data21)) {
+            if (data21.length > 50) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/metalLevel", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/metalLevel", keyword: "type", params: { type: "array" }, message: "must be array" });
           }
         }
-        if (data7.issuer !== undefined && func3.call(data7, "issuer")) {
-          let data24 = data7.issuer;
-          const _errs80 = errors;
-          let valid30 = true;
-          const _errs81 = errors;
-          if (Array.isArray(data24)) {
-            if (data24.length < 51) {
+        if (data8.issuer !== undefined && func3.call(data8, "issuer")) {
+          let data25 = data8.issuer;
+          const _errs83 = errors;
+          let valid31 = true;
+          const _errs84 = errors;
+          if (Array.isArray(data25)) {
+            if (data25.length < 51) {
               errors = (vErrors ??= []).push({});
             }
           }
-          var _valid6 = _errs81 === errors;
-          errors = _errs80;
+          var _valid6 = _errs84 === errors;
+          errors = _errs83;
           if (vErrors !== null) {
-            if (_errs80) {
-              vErrors.length = _errs80;
+            if (_errs83) {
+              vErrors.length = _errs83;
             } else {
               vErrors = null;
             }
           }
           if (!_valid6) {
-            const _errs82 = errors;
-            if (Array.isArray(data24)) {
-              const len6 = data24.length;
+            const _errs85 = errors;
+            if (Array.isArray(data25)) {
+              const len6 = data25.length;
               for (let i6 = 0;i6 < len6; i6++) {
-                let data25 = data24[i6];
-                if (data25 && typeof data25 == "object" && !Array.isArray(data25)) {
-                  if (data25.value === undefined || !func3.call(data25, "value")) {
+                let data26 = data25[i6];
+                if (data26 && typeof data26 == "object" && !Array.isArray(data26)) {
+                  if (data26.value === undefined || !func3.call(data26, "value")) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/issuer/" + i6, keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" });
                   }
-                  if (data25.count === undefined || !func3.call(data25, "count")) {
+                  if (data26.count === undefined || !func3.call(data26, "count")) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/issuer/" + i6, keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" });
                   }
-                  for (const key6 of Object.keys(data25)) {
+                  for (const key6 of Object.keys(data26)) {
                     if (!(key6 === "value" || key6 === "count")) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/issuer/" + i6, keyword: "additionalProperties", params: { additionalProperty: key6, allowed: ["value", "count"] }, message: "must NOT have additional properties" });
                     }
                   }
-                  if (data25.value !== undefined && func3.call(data25, "value")) {
-                    if (typeof data25.value !== "string") {
+                  if (data26.value !== undefined && func3.call(data26, "value")) {
+                    if (typeof data26.value !== "string") {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/issuer/" + i6 + "/value", keyword: "type", params: { type: "string" }, message: "must be string" });
                     }
                   }
-                  if (data25.count !== undefined && func3.call(data25, "count")) {
-                    let data27 = data25.count;
-                    if (!(typeof data27 == "number" && (!(data27 % 1) && !isNaN(data27)) && isFinite(data27))) {
+                  if (data26.count !== undefined && func3.call(data26, "count")) {
+                    let data28 = data26.count;
+                    if (!(typeof data28 == "number" && (!(data28 % 1) && !isNaN(data28)) && isFinite(data28))) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/issuer/" + i6 + "/count", keyword: "type", params: { type: "integer" }, message: "must be integer" });
                     }
-                    if (typeof data27 == "number" && isFinite(data27)) {
-                      if (data27 < 1 || isNaN(data27)) {
+                    if (typeof data28 == "number" && isFinite(data28)) {
+                      if (data28 < 1 || isNaN(data28)) {
                         errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/issuer/" + i6 + "/count", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
                       }
                     }
@@ -11637,69 +11645,69 @@ function validate1238(data, { instancePath = "", parentData, parentDataProperty,
                 }
               }
             }
-            var _valid6 = _errs82 === errors;
-            valid30 = _valid6;
+            var _valid6 = _errs85 === errors;
+            valid31 = _valid6;
           }
-          if (!valid30) {
+          if (!valid31) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/issuer", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
           }
-          if (Array.isArray(data24)) {
-            if (data24.length > 50) {
+          if (Array.isArray(data25)) {
+            if (data25.length > 50) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/issuer", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/issuer", keyword: "type", params: { type: "array" }, message: "must be array" });
           }
         }
-        if (data7.planType !== undefined && func3.call(data7, "planType")) {
-          let data28 = data7.planType;
-          const _errs93 = errors;
-          let valid35 = true;
-          const _errs94 = errors;
-          if (Array.isArray(data28)) {
-            if (data28.length < 51) {
+        if (data8.planType !== undefined && func3.call(data8, "planType")) {
+          let data29 = data8.planType;
+          const _errs96 = errors;
+          let valid36 = true;
+          const _errs97 = errors;
+          if (Array.isArray(data29)) {
+            if (data29.length < 51) {
               errors = (vErrors ??= []).push({});
             }
           }
-          var _valid7 = _errs94 === errors;
-          errors = _errs93;
+          var _valid7 = _errs97 === errors;
+          errors = _errs96;
           if (vErrors !== null) {
-            if (_errs93) {
-              vErrors.length = _errs93;
+            if (_errs96) {
+              vErrors.length = _errs96;
             } else {
               vErrors = null;
             }
           }
           if (!_valid7) {
-            const _errs95 = errors;
-            if (Array.isArray(data28)) {
-              const len7 = data28.length;
+            const _errs98 = errors;
+            if (Array.isArray(data29)) {
+              const len7 = data29.length;
               for (let i7 = 0;i7 < len7; i7++) {
-                let data29 = data28[i7];
-                if (data29 && typeof data29 == "object" && !Array.isArray(data29)) {
-                  if (data29.value === undefined || !func3.call(data29, "value")) {
+                let data30 = data29[i7];
+                if (data30 && typeof data30 == "object" && !Array.isArray(data30)) {
+                  if (data30.value === undefined || !func3.call(data30, "value")) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planType/" + i7, keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" });
                   }
-                  if (data29.count === undefined || !func3.call(data29, "count")) {
+                  if (data30.count === undefined || !func3.call(data30, "count")) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planType/" + i7, keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" });
                   }
-                  for (const key7 of Object.keys(data29)) {
+                  for (const key7 of Object.keys(data30)) {
                     if (!(key7 === "value" || key7 === "count")) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planType/" + i7, keyword: "additionalProperties", params: { additionalProperty: key7, allowed: ["value", "count"] }, message: "must NOT have additional properties" });
                     }
                   }
-                  if (data29.value !== undefined && func3.call(data29, "value")) {
-                    if (typeof data29.value !== "string") {
+                  if (data30.value !== undefined && func3.call(data30, "value")) {
+                    if (typeof data30.value !== "string") {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planType/" + i7 + "/value", keyword: "type", params: { type: "string" }, message: "must be string" });
                     }
                   }
-                  if (data29.count !== undefined && func3.call(data29, "count")) {
-                    let data31 = data29.count;
-                    if (!(typeof data31 == "number" && (!(data31 % 1) && !isNaN(data31)) && isFinite(data31))) {
+                  if (data30.count !== undefined && func3.call(data30, "count")) {
+                    let data32 = data30.count;
+                    if (!(typeof data32 == "number" && (!(data32 % 1) && !isNaN(data32)) && isFinite(data32))) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planType/" + i7 + "/count", keyword: "type", params: { type: "integer" }, message: "must be integer" });
                     }
-                    if (typeof data31 == "number" && isFinite(data31)) {
-                      if (data31 < 1 || isNaN(data31)) {
+                    if (typeof data32 == "number" && isFinite(data32)) {
+                      if (data32 < 1 || isNaN(data32)) {
                         errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planType/" + i7 + "/count", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
                       }
                     }
@@ -11709,14 +11717,14 @@ function validate1238(data, { instancePath = "", parentData, parentDataProperty,
                 }
               }
             }
-            var _valid7 = _errs95 === errors;
-            valid35 = _valid7;
+            var _valid7 = _errs98 === errors;
+            valid36 = _valid7;
           }
-          if (!valid35) {
+          if (!valid36) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planType", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
           }
-          if (Array.isArray(data28)) {
-            if (data28.length > 50) {
+          if (Array.isArray(data29)) {
+            if (data29.length > 50) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/facets/planType", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" });
             }
           } else {
@@ -11730,21 +11738,21 @@ function validate1238(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1238.errors = vErrors;
+  validate1388.errors = vErrors;
   return errors === 0;
 }
-function validate1237(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1387(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1238(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1238.errors : append(vErrors, validate1238.errors);
+  if (!validate1388(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1388.errors : append(vErrors, validate1388.errors);
     errors = vErrors.length;
   }
-  validate1237.errors = vErrors;
+  validate1387.errors = vErrors;
   return errors === 0;
 }
-var checkPosition = validate1241;
-function validate1241(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPosition = validate1391;
+function validate1391(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -11754,11 +11762,11 @@ function validate1241(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1241.errors = vErrors;
+  validate1391.errors = vErrors;
   return errors === 0;
 }
-var checkPrefer = validate1138;
-function validate1138(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPrefer = validate1288;
+function validate1288(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -11768,10 +11776,10 @@ function validate1138(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1138.errors = vErrors;
+  validate1288.errors = vErrors;
   return errors === 0;
 }
-var checkProblem = validate1242;
+var checkProblem = validate1392;
 var formats0 = require_formats().fullFormats.uri;
 function validate97(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -11820,7 +11828,7 @@ function validate97(data, { instancePath = "", parentData, parentDataProperty, r
   validate97.errors = vErrors;
   return errors === 0;
 }
-function validate1243(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1393(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11960,20 +11968,20 @@ function validate1243(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1243.errors = vErrors;
+  validate1393.errors = vErrors;
   return errors === 0;
 }
-function validate1242(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1392(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1243(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1243.errors : append(vErrors, validate1243.errors);
+  if (!validate1393(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1393.errors : append(vErrors, validate1393.errors);
     errors = vErrors.length;
   }
-  validate1242.errors = vErrors;
+  validate1392.errors = vErrors;
   return errors === 0;
 }
-var checkQuote = validate1246;
+var checkQuote = validate1396;
 var schema378 = { "type": "object", "additionalProperties": false, "required": ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "months": { "type": "integer", "format": "int32", "minimum": 1, "maximum": 12 }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "state": { "type": "string" }, "needsZipCode": { "type": "boolean" }, "source": { "$ref": "#/$defs/PlanSource" }, "subsidy": { "$ref": "#/$defs/Subsidy" }, "people": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["program", "isQuoted"], "properties": { "program": { "$ref": "#/$defs/Program" }, "isQuoted": { "type": "boolean" }, "hasAffordableOffer": { "type": "boolean" } } } }, "familyTier": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/QuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "picks": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["lowest", "item"], "properties": { "lowest": { "type": "array", "items": { "type": "string", "enum": ["yearlyCost", "netPremium", "worstCase", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "isReducedSilver": { "type": "boolean" }, "item": { "$ref": "#/$defs/QuoteItem" } } } } }, "byIncome": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/PlanByIncome" } } }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "facets": { "type": "object", "additionalProperties": false, "required": ["metalLevel", "planType", "issuer", "features"], "properties": { "metalLevel": { "$ref": "#/$defs/FacetValues" }, "planType": { "$ref": "#/$defs/FacetValues" }, "issuer": { "$ref": "#/$defs/FacetValues" }, "features": { "$ref": "#/$defs/FacetValues" } } }, "careYears": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "label", "care"], "properties": { "name": { "type": "string" }, "label": { "type": "string" }, "care": { "type": "array", "items": { "$ref": "#/$defs/Care" } } } } }, "defaultPrices": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["service", "name", "price"], "properties": { "service": { "type": "string" }, "name": { "type": "string" }, "price": { "$ref": "#/$defs/Dollars" } } } }, "renewal": { "$ref": "#/$defs/Renewal" }, "previousPlans": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "variantNames": { "type": "array", "items": { "type": "string" } }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
 var schema315 = { "type": "string", "enum": ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
 var schema380 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], "properties": { "status": { "$ref": "#/$defs/SubsidyStatus" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "detail": { "type": "string" }, "credit": { "$ref": "#/$defs/Dollars" }, "benchmark": { "$ref": "#/$defs/Dollars" }, "benchmarkPlan": { "type": "string" }, "silverPlanCount": { "type": "integer", "format": "int32" }, "issuerCount": { "type": "integer", "format": "int32" }, "povertyLine": { "$ref": "#/$defs/Dollars" }, "povertyPercent": { "type": "integer", "format": "int32" }, "incomeFloor": { "$ref": "#/$defs/Dollars" }, "isCoverageGap": { "$ref": "#/$defs/IsCoverageGap" }, "incomeLimit": { "$ref": "#/$defs/Dollars" }, "applicablePercentage": { "type": "number" }, "yearlyContribution": { "$ref": "#/$defs/Dollars" }, "monthlyContribution": { "$ref": "#/$defs/Dollars" }, "silverVariant": { "type": "string" }, "silverVariantLabel": { "type": "string" }, "steps": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["code", "text", "source"], "properties": { "code": { "type": "string" }, "text": { "type": "string" }, "values": { "$ref": "#/$defs/TextValues" }, "source": { "type": "string" } } } } } };
@@ -13660,7 +13668,7 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
   validate215.errors = vErrors;
   return errors === 0;
 }
-function validate1247(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1397(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14568,20 +14576,20 @@ function validate1247(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1247.errors = vErrors;
+  validate1397.errors = vErrors;
   return errors === 0;
 }
-function validate1246(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1396(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1247(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1247.errors : append(vErrors, validate1247.errors);
+  if (!validate1397(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1397.errors : append(vErrors, validate1397.errors);
     errors = vErrors.length;
   }
-  validate1246.errors = vErrors;
+  validate1396.errors = vErrors;
   return errors === 0;
 }
-var checkQuoteRequest = validate1257;
+var checkQuoteRequest = validate1407;
 var schema308 = { "type": "object", "additionalProperties": false, "required": ["people"], "properties": { "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "org": { "$ref": "#/$defs/Org" }, "income": { "type": "number", "minimum": 0, "maximum": 1e8 }, "monthlyIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "jobOffer": { "type": "object", "additionalProperties": false, "required": ["employee"], "properties": { "employee": { "type": "integer", "minimum": 0, "maximum": 19 }, "employeePremium": { "$ref": "#/$defs/MonthlyPrice" }, "familyPremium": { "$ref": "#/$defs/MonthlyPrice" } } }, "householdSize": { "type": "integer", "minimum": 1, "maximum": 50 }, "people": { "type": "array", "minItems": 1, "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/QuotePerson" } } }, "benchmark": { "$ref": "#/$defs/MonthlyPrice" }, "credit": { "$ref": "#/$defs/MonthlyPrice" }, "currentPlan": { "$ref": "#/$defs/ObjectId" }, "previousIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "hasCatastrophicExemption": { "type": "boolean" }, "coverage": { "type": "string", "enum": ["medical", "dental"] }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "sort": { "type": "string", "enum": ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit", "expectedYearlyCost"] }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 200 }, "include": { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["facets", "careYears", "previousPlans", "picks", "expectedCost", "byIncome"] } } } } };
 var schema314 = { "type": "object", "additionalProperties": false, "required": ["age"], "properties": { "age": { "type": "integer", "minimum": 0, "maximum": 120 }, "needsCoverage": { "type": "boolean" }, "hasOtherPlan": { "type": "boolean" }, "isCreditEligible": { "type": "boolean" }, "wasCreditEligible": { "type": "boolean" }, "isPregnant": { "type": "boolean" }, "usesTobacco": { "type": "boolean" }, "isTribalMember": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] }, "program": { "$ref": "#/$defs/Program" }, "pastUse": { "type": "string", "enum": ["low", "medium", "high"] }, "careYear": { "$ref": "#/$defs/CareYearName" }, "care": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "$ref": "#/$defs/Care" } } }, "drugs": { "type": "array", "maxItems": 30, "if": { "minItems": 31 }, "else": { "items": { "$ref": "#/$defs/Prescription" } } } } };
 var schema316 = { "type": "string", "enum": ["low", "medium", "high", "diabetes", "birth"] };
@@ -14837,7 +14845,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
   validate160.errors = vErrors;
   return errors === 0;
 }
-function validate1258(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1408(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15294,22 +15302,22 @@ function validate1258(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1258.errors = vErrors;
+  validate1408.errors = vErrors;
   return errors === 0;
 }
-function validate1257(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1407(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1258(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1258.errors : append(vErrors, validate1258.errors);
+  if (!validate1408(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1408.errors : append(vErrors, validate1408.errors);
     errors = vErrors.length;
   }
-  validate1257.errors = vErrors;
+  validate1407.errors = vErrors;
   return errors === 0;
 }
-var checkRebuild = validate1262;
-var schema700 = { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "generation": { "type": "string" }, "mapping": { "type": "string" }, "startedBy": { "$ref": "#/$defs/Actor" }, "requestedAt": { "type": "string", "format": "date-time" }, "beganAt": { "type": "string", "format": "date-time" }, "endedAt": { "type": "string", "format": "date-time" }, "outcome": { "type": "string", "enum": ["finished", "failed", "abandoned"] }, "reason": { "type": "string" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejections": { "type": "object", "additionalProperties": false, "required": ["count", "isComplete", "items"], "properties": { "count": { "type": "integer", "minimum": 0 }, "isComplete": { "type": "boolean" }, "items": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "reason"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "reason": { "type": "string" } } } } } } } } };
-function validate1263(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRebuild = validate1412;
+var schema704 = { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "generation": { "type": "string" }, "mapping": { "type": "string" }, "startedBy": { "$ref": "#/$defs/Actor" }, "requestedAt": { "type": "string", "format": "date-time" }, "beganAt": { "type": "string", "format": "date-time" }, "endedAt": { "type": "string", "format": "date-time" }, "outcome": { "type": "string", "enum": ["finished", "failed", "abandoned"] }, "reason": { "type": "string" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejections": { "type": "object", "additionalProperties": false, "required": ["count", "isComplete", "items"], "properties": { "count": { "type": "integer", "minimum": 0 }, "isComplete": { "type": "boolean" }, "items": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "reason"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "reason": { "type": "string" } } } } } } } } };
+function validate1413(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15335,7 +15343,7 @@ function validate1263(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "rejections" }, message: "must have required property '" + "rejections" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema700.properties, key0)) {
+      if (!func3.call(schema704.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["rebuildId", "state", "generation", "mapping", "startedBy", "requestedAt", "beganAt", "endedAt", "outcome", "reason", "plans", "rejections"] }, message: "must NOT have additional properties" });
       }
     }
@@ -15355,7 +15363,7 @@ function validate1263(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "wanted" || data1 === "filling" || data1 === "auditing" || data1 === "swapping" || data1 === "abandoning" || data1 === "ended")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema691.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema695.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.generation !== undefined && func3.call(data, "generation")) {
@@ -15409,7 +15417,7 @@ function validate1263(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data8 === "finished" || data8 === "failed" || data8 === "abandoned")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "enum", params: { allowedValues: schema700.properties.outcome.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "enum", params: { allowedValues: schema704.properties.outcome.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -15591,21 +15599,21 @@ function validate1263(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1263.errors = vErrors;
+  validate1413.errors = vErrors;
   return errors === 0;
 }
-function validate1262(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1412(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1263(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1263.errors : append(vErrors, validate1263.errors);
+  if (!validate1413(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1413.errors : append(vErrors, validate1413.errors);
     errors = vErrors.length;
   }
-  validate1262.errors = vErrors;
+  validate1412.errors = vErrors;
   return errors === 0;
 }
-var checkRebuildId = validate1265;
-function validate1265(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRebuildId = validate1415;
+function validate1415(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -15615,11 +15623,11 @@ function validate1265(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1265.errors = vErrors;
+  validate1415.errors = vErrors;
   return errors === 0;
 }
-var checkRedriveCount = validate1266;
-function validate1266(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRedriveCount = validate1416;
+function validate1416(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15645,11 +15653,11 @@ function validate1266(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1266.errors = vErrors;
+  validate1416.errors = vErrors;
   return errors === 0;
 }
-var checkRetryAfter = validate1139;
-function validate1139(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRetryAfter = validate1289;
+function validate1289(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -15660,12 +15668,12 @@ function validate1139(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1139.errors = vErrors;
+  validate1289.errors = vErrors;
   return errors === 0;
 }
-var checkRevision = validate1267;
-var schema642 = { "type": "string", "enum": ["create", "replace", "patch", "delete", "repair"] };
-function validate1268(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevision = validate1417;
+var schema646 = { "type": "string", "enum": ["create", "replace", "patch", "delete", "repair"] };
+function validate1418(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15712,7 +15720,7 @@ function validate1268(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema642.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema646.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.at !== undefined && func3.call(data, "at")) {
@@ -15807,21 +15815,21 @@ function validate1268(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1268.errors = vErrors;
+  validate1418.errors = vErrors;
   return errors === 0;
 }
-function validate1267(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1417(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1268(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1268.errors : append(vErrors, validate1268.errors);
+  if (!validate1418(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1418.errors : append(vErrors, validate1418.errors);
     errors = vErrors.length;
   }
-  validate1267.errors = vErrors;
+  validate1417.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionNumber = validate1271;
-function validate1271(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionNumber = validate1421;
+function validate1421(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -15835,11 +15843,11 @@ function validate1271(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1271.errors = vErrors;
+  validate1421.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionPage = validate1272;
-function validate302(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionPage = validate1422;
+function validate305(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15883,7 +15891,7 @@ function validate302(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema642.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema646.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.at !== undefined && func3.call(data, "at")) {
@@ -15931,10 +15939,10 @@ function validate302(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate302.errors = vErrors;
+  validate305.errors = vErrors;
   return errors === 0;
 }
-function validate1273(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1423(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15970,8 +15978,8 @@ function validate1273(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate302(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate302.errors : append(vErrors, validate302.errors);
+            if (!validate305(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate305.errors : append(vErrors, validate305.errors);
               errors = vErrors.length;
             }
           }
@@ -15998,24 +16006,26 @@ function validate1273(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1273.errors = vErrors;
+  validate1423.errors = vErrors;
   return errors === 0;
 }
-function validate1272(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1422(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1273(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1273.errors : append(vErrors, validate1273.errors);
+  if (!validate1423(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1423.errors : append(vErrors, validate1423.errors);
     errors = vErrors.length;
   }
-  validate1272.errors = vErrors;
+  validate1422.errors = vErrors;
   return errors === 0;
 }
-var checkSearchRequest = validate1276;
-var schema763 = { "type": "object", "additionalProperties": false, "properties": { "query": { "$ref": "#/$defs/SearchQuery" }, "size": { "type": "integer", "minimum": 0, "maximum": 100 }, "sort": { "$ref": "#/$defs/SearchSort" }, "aggs": { "$ref": "#/$defs/SearchAggregations" }, "highlight": { "$ref": "#/$defs/SearchHighlight" }, "_source": { "$ref": "#/$defs/SearchSource" }, "track_total_hits": { "anyOf": [{ "title": "a boolean", "type": "boolean" }, { "title": "an integer from 1 to 100000", "type": "integer", "minimum": 1, "maximum": 1e5 }] }, "paged": { "type": "boolean" }, "cursor": { "type": "string", "minLength": 1, "maxLength": 32768 } } };
-var schema764 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "match": { "$ref": "#/$defs/MatchClause" }, "match_phrase": { "$ref": "#/$defs/MatchPhraseClause" }, "multi_match": { "$ref": "#/$defs/MultiMatchClause" }, "term": { "$ref": "#/$defs/TermClause" }, "terms": { "$ref": "#/$defs/TermsClause" }, "range": { "$ref": "#/$defs/RangeClause" }, "exists": { "$ref": "#/$defs/ExistsClause" }, "prefix": { "$ref": "#/$defs/PrefixClause" }, "ids": { "$ref": "#/$defs/IdsClause" }, "bool": { "$ref": "#/$defs/BoolClause" }, "has_child": { "$ref": "#/$defs/HasChildClause" }, "has_parent": { "$ref": "#/$defs/HasParentClause" }, "parent_id": { "$ref": "#/$defs/ParentIdClause" }, "match_all": { "$ref": "#/$defs/MatchAllClause" } } };
-var schema765 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_id": { "$ref": "#/$defs/MatchWhole" }, "planId": { "$ref": "#/$defs/MatchWhole" }, "_org": { "$ref": "#/$defs/MatchWhole" }, "objectId": { "$ref": "#/$defs/MatchWhole" }, "objectType": { "$ref": "#/$defs/MatchWhole" }, "planType": { "$ref": "#/$defs/MatchWhole" }, "creationDate": { "$ref": "#/$defs/MatchDate" }, "planName": { "$ref": "#/$defs/MatchWords" }, "planName.keyword": { "$ref": "#/$defs/MatchWhole" }, "issuer": { "$ref": "#/$defs/MatchWhole" }, "planYear": { "$ref": "#/$defs/MatchNumber" }, "validFrom": { "$ref": "#/$defs/MatchDate" }, "validTo": { "$ref": "#/$defs/MatchDate" }, "state": { "$ref": "#/$defs/MatchWhole" }, "market": { "$ref": "#/$defs/MatchWhole" }, "metalLevel": { "$ref": "#/$defs/MatchWhole" }, "birthCost": { "$ref": "#/$defs/MatchNumber" }, "diabetesCost": { "$ref": "#/$defs/MatchNumber" }, "fractureCost": { "$ref": "#/$defs/MatchNumber" }, "deductible": { "$ref": "#/$defs/MatchNumber" }, "copay": { "$ref": "#/$defs/MatchNumber" }, "familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "name": { "$ref": "#/$defs/MatchWords" }, "name.keyword": { "$ref": "#/$defs/MatchWhole" }, "code": { "$ref": "#/$defs/MatchWhole" }, "covered": { "$ref": "#/$defs/MatchFlag" }, "coinsurance": { "$ref": "#/$defs/MatchNumber" }, "deductibleApplies": { "$ref": "#/$defs/MatchWhole" } } };
-function validate382(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSearchRequest = validate1426;
+var schema767 = { "type": "object", "additionalProperties": false, "properties": { "query": { "$ref": "#/$defs/SearchQuery" }, "size": { "type": "integer", "minimum": 0, "maximum": 100 }, "from": { "type": "integer", "minimum": 0, "maximum": 9900 }, "sort": { "$ref": "#/$defs/SearchSort" }, "aggs": { "$ref": "#/$defs/SearchAggregations" }, "highlight": { "$ref": "#/$defs/SearchHighlight" }, "_source": { "$ref": "#/$defs/SearchSource" }, "track_total_hits": { "anyOf": [{ "title": "a boolean", "type": "boolean" }, { "title": "an integer from 1 to 100000", "type": "integer", "minimum": 1, "maximum": 1e5 }] }, "paged": { "type": "boolean" }, "cursor": { "type": "string", "minLength": 1, "maxLength": 32768 } } };
+var schema768 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "match": { "$ref": "#/$defs/MatchClause" }, "match_phrase": { "$ref": "#/$defs/MatchPhraseClause" }, "multi_match": { "$ref": "#/$defs/MultiMatchClause" }, "term": { "$ref": "#/$defs/TermClause" }, "terms": { "$ref": "#/$defs/TermsClause" }, "range": { "$ref": "#/$defs/RangeClause" }, "exists": { "$ref": "#/$defs/ExistsClause" }, "prefix": { "$ref": "#/$defs/PrefixClause" }, "wildcard": { "$ref": "#/$defs/WildcardClause" }, "fuzzy": { "$ref": "#/$defs/FuzzyClause" }, "ids": { "$ref": "#/$defs/IdsClause" }, "bool": { "$ref": "#/$defs/BoolClause" }, "has_child": { "$ref": "#/$defs/HasChildClause" }, "has_parent": { "$ref": "#/$defs/HasParentClause" }, "parent_id": { "$ref": "#/$defs/ParentIdClause" }, "match_all": { "$ref": "#/$defs/MatchAllClause" } } };
+var schema769 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "anyOf": [{ "title": "a string", "$ref": "#/$defs/MatchWords" }, { "title": "a number", "$ref": "#/$defs/MatchNumber" }, { "title": "a boolean", "$ref": "#/$defs/MatchFlag" }] } }, "properties": { "_id": { "$ref": "#/$defs/MatchWhole" }, "planId": { "$ref": "#/$defs/MatchWhole" }, "attributes": { "$ref": "#/$defs/MatchWhole" }, "_org": { "$ref": "#/$defs/MatchWhole" }, "objectId": { "$ref": "#/$defs/MatchWhole" }, "objectType": { "$ref": "#/$defs/MatchWhole" }, "planType": { "$ref": "#/$defs/MatchWhole" }, "creationDate": { "$ref": "#/$defs/MatchDate" }, "planName": { "$ref": "#/$defs/MatchWords" }, "planName.keyword": { "$ref": "#/$defs/MatchWhole" }, "issuer": { "$ref": "#/$defs/MatchWhole" }, "planYear": { "$ref": "#/$defs/MatchNumber" }, "validFrom": { "$ref": "#/$defs/MatchDate" }, "validTo": { "$ref": "#/$defs/MatchDate" }, "state": { "$ref": "#/$defs/MatchWhole" }, "market": { "$ref": "#/$defs/MatchWhole" }, "metalLevel": { "$ref": "#/$defs/MatchWhole" }, "birthCost": { "$ref": "#/$defs/MatchNumber" }, "diabetesCost": { "$ref": "#/$defs/MatchNumber" }, "fractureCost": { "$ref": "#/$defs/MatchNumber" }, "deductible": { "$ref": "#/$defs/MatchNumber" }, "copay": { "$ref": "#/$defs/MatchNumber" }, "familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "name": { "$ref": "#/$defs/MatchWords" }, "name.keyword": { "$ref": "#/$defs/MatchWhole" }, "code": { "$ref": "#/$defs/MatchWhole" }, "covered": { "$ref": "#/$defs/MatchFlag" }, "coinsurance": { "$ref": "#/$defs/MatchNumber" }, "deductibleApplies": { "$ref": "#/$defs/MatchWhole" } } };
+var pattern199 = new RegExp("^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$", "u");
+var pattern202 = new RegExp("^(AUTO|auto|[012])$", "u");
+function validate385(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16023,8 +16033,8 @@ function validate382(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "query" }, message: "must have required property '" + "query" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!(key0 === "query" || key0 === "boost")) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "boost"] }, message: "must NOT have additional properties" });
+      if (!(key0 === "query" || key0 === "boost" || key0 === "fuzziness" || key0 === "prefix_length")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "boost", "fuzziness", "prefix_length"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
@@ -16056,13 +16066,88 @@ function validate382(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/boost", keyword: "type", params: { type: "number" }, message: "must be number" });
       }
     }
+    if (data.fuzziness !== undefined && func3.call(data, "fuzziness")) {
+      let data2 = data.fuzziness;
+      const _errs10 = errors;
+      let valid4 = false;
+      const _mark0 = errors;
+      const _errs11 = errors;
+      if (!(typeof data2 == "number" && (!(data2 % 1) && !isNaN(data2)) && isFinite(data2))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data2 == "number" && isFinite(data2)) {
+        if (data2 > 2 || isNaN(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "maximum", params: { comparison: "<=", limit: 2 }, message: "must be <= 2" });
+        }
+        if (data2 < 0 || isNaN(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+      var _valid0 = _errs11 === errors;
+      valid4 = valid4 || _valid0;
+      const _mark1 = errors;
+      const _errs13 = errors;
+      if (typeof data2 === "string") {
+        if (data2.length > 4 && func0(data2) > 4) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "maxLength", params: { limit: 4 }, message: "must NOT have more than 4 characters" });
+        }
+        if (!pattern202.test(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "pattern", params: { pattern: "^(AUTO|auto|[012])$" }, message: 'must match pattern "' + "^(AUTO|auto|[012])$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+      var _valid1 = _errs13 === errors;
+      valid4 = valid4 || _valid1;
+      const _mark2 = errors;
+      if (!valid4) {
+        const _chosen0 = func91(data2, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
+        errors = _errs10;
+        if (vErrors !== null) {
+          if (_errs10) {
+            vErrors.length = _errs10;
+          } else {
+            vErrors = null;
+          }
+        }
+        if (_chosen0 === undefined) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "anyOf", params: { titles: ["an integer from 0 to 2", "AUTO"] }, message: "must be one of several forms" });
+        } else {
+          vErrors = vErrors === null ? _chosen0 : append(vErrors, _chosen0);
+          errors = vErrors.length;
+        }
+      } else {
+        errors = _errs10;
+        if (vErrors !== null) {
+          if (_errs10) {
+            vErrors.length = _errs10;
+          } else {
+            vErrors = null;
+          }
+        }
+      }
+    }
+    if (data.prefix_length !== undefined && func3.call(data, "prefix_length")) {
+      let data3 = data.prefix_length;
+      if (!(typeof data3 == "number" && (!(data3 % 1) && !isNaN(data3)) && isFinite(data3))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/prefix_length", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data3 == "number" && isFinite(data3)) {
+        if (data3 > 64 || isNaN(data3)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/prefix_length", keyword: "maximum", params: { comparison: "<=", limit: 64 }, message: "must be <= 64" });
+        }
+        if (data3 < 0 || isNaN(data3)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/prefix_length", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+    }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate382.errors = vErrors;
+  validate385.errors = vErrors;
   return errors === 0;
 }
-function validate381(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate384(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16086,8 +16171,8 @@ function validate381(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate382(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+  if (!validate385(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate385.errors : append(vErrors, validate385.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -16119,10 +16204,10 @@ function validate381(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate381.errors = vErrors;
+  validate384.errors = vErrors;
   return errors === 0;
 }
-function validate391(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate395(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16214,10 +16299,10 @@ function validate391(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate391.errors = vErrors;
+  validate395.errors = vErrors;
   return errors === 0;
 }
-function validate390(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate394(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16289,8 +16374,8 @@ function validate390(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate391(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate391.errors : append(vErrors, validate391.errors);
+  if (!validate395(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate395.errors : append(vErrors, validate395.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
@@ -16322,11 +16407,11 @@ function validate390(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate390.errors = vErrors;
+  validate394.errors = vErrors;
   return errors === 0;
 }
-var schema776 = { "type": "object", "additionalProperties": false, "required": ["query"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" } } };
-function validate395(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema782 = { "type": "object", "additionalProperties": false, "required": ["query"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" }, "fuzziness": { "$ref": "#/$defs/Fuzziness" }, "prefix_length": { "$ref": "#/$defs/PrefixLength" } } };
+function validate399(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16334,8 +16419,8 @@ function validate395(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "query" }, message: "must have required property '" + "query" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!(key0 === "query" || key0 === "operator" || key0 === "boost")) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "operator", "boost"] }, message: "must NOT have additional properties" });
+      if (!(key0 === "query" || key0 === "operator" || key0 === "boost" || key0 === "fuzziness" || key0 === "prefix_length")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "operator", "boost", "fuzziness", "prefix_length"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
@@ -16360,7 +16445,7 @@ function validate395(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "or" || data1 === "and")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema776.properties.operator.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema782.properties.operator.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.boost !== undefined && func3.call(data, "boost")) {
@@ -16376,13 +16461,88 @@ function validate395(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/boost", keyword: "type", params: { type: "number" }, message: "must be number" });
       }
     }
+    if (data.fuzziness !== undefined && func3.call(data, "fuzziness")) {
+      let data3 = data.fuzziness;
+      const _errs12 = errors;
+      let valid4 = false;
+      const _mark0 = errors;
+      const _errs13 = errors;
+      if (!(typeof data3 == "number" && (!(data3 % 1) && !isNaN(data3)) && isFinite(data3))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data3 == "number" && isFinite(data3)) {
+        if (data3 > 2 || isNaN(data3)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "maximum", params: { comparison: "<=", limit: 2 }, message: "must be <= 2" });
+        }
+        if (data3 < 0 || isNaN(data3)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+      var _valid0 = _errs13 === errors;
+      valid4 = valid4 || _valid0;
+      const _mark1 = errors;
+      const _errs15 = errors;
+      if (typeof data3 === "string") {
+        if (data3.length > 4 && func0(data3) > 4) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "maxLength", params: { limit: 4 }, message: "must NOT have more than 4 characters" });
+        }
+        if (!pattern202.test(data3)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "pattern", params: { pattern: "^(AUTO|auto|[012])$" }, message: 'must match pattern "' + "^(AUTO|auto|[012])$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+      var _valid1 = _errs15 === errors;
+      valid4 = valid4 || _valid1;
+      const _mark2 = errors;
+      if (!valid4) {
+        const _chosen0 = func91(data3, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
+        errors = _errs12;
+        if (vErrors !== null) {
+          if (_errs12) {
+            vErrors.length = _errs12;
+          } else {
+            vErrors = null;
+          }
+        }
+        if (_chosen0 === undefined) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "anyOf", params: { titles: ["an integer from 0 to 2", "AUTO"] }, message: "must be one of several forms" });
+        } else {
+          vErrors = vErrors === null ? _chosen0 : append(vErrors, _chosen0);
+          errors = vErrors.length;
+        }
+      } else {
+        errors = _errs12;
+        if (vErrors !== null) {
+          if (_errs12) {
+            vErrors.length = _errs12;
+          } else {
+            vErrors = null;
+          }
+        }
+      }
+    }
+    if (data.prefix_length !== undefined && func3.call(data, "prefix_length")) {
+      let data4 = data.prefix_length;
+      if (!(typeof data4 == "number" && (!(data4 % 1) && !isNaN(data4)) && isFinite(data4))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/prefix_length", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data4 == "number" && isFinite(data4)) {
+        if (data4 > 64 || isNaN(data4)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/prefix_length", keyword: "maximum", params: { comparison: "<=", limit: 64 }, message: "must be <= 64" });
+        }
+        if (data4 < 0 || isNaN(data4)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/prefix_length", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+    }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate395.errors = vErrors;
+  validate399.errors = vErrors;
   return errors === 0;
 }
-function validate394(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate398(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16406,8 +16566,8 @@ function validate394(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate395(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate395.errors : append(vErrors, validate395.errors);
+  if (!validate399(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate399.errors : append(vErrors, validate399.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -16439,10 +16599,10 @@ function validate394(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate394.errors = vErrors;
+  validate398.errors = vErrors;
   return errors === 0;
 }
-function validate401(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate405(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16476,10 +16636,10 @@ function validate401(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate401.errors = vErrors;
+  validate405.errors = vErrors;
   return errors === 0;
 }
-function validate400(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate404(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16493,8 +16653,8 @@ function validate400(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate401(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate401.errors : append(vErrors, validate401.errors);
+  if (!validate405(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -16526,10 +16686,10 @@ function validate400(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate400.errors = vErrors;
+  validate404.errors = vErrors;
   return errors === 0;
 }
-function validate426(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate430(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16562,10 +16722,10 @@ function validate426(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate426.errors = vErrors;
+  validate430.errors = vErrors;
   return errors === 0;
 }
-function validate425(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate429(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16579,8 +16739,8 @@ function validate425(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate426(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate426.errors : append(vErrors, validate426.errors);
+  if (!validate430(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate430.errors : append(vErrors, validate430.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -16612,10 +16772,10 @@ function validate425(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate425.errors = vErrors;
+  validate429.errors = vErrors;
   return errors === 0;
 }
-function validate380(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate383(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16626,227 +16786,291 @@ function validate380(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema765.properties, key0)) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
+      if (!(func3.call(schema769.properties, key0) || pattern199.test(key0))) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "attributes", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate381(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate384(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate381(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate384(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.attributes !== undefined && func3.call(data, "attributes")) {
+      if (!validate384(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate381(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate384(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate381(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate384(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate381(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate384(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate381(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate384(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate390(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate390.errors : append(vErrors, validate390.errors);
+      if (!validate394(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate394.errors : append(vErrors, validate394.errors);
         errors = vErrors.length;
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate394(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate394.errors : append(vErrors, validate394.errors);
+      if (!validate398(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate398.errors : append(vErrors, validate398.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate381(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate384(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate381(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate384(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate400(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate404(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate390(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate390.errors : append(vErrors, validate390.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate390(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate390.errors : append(vErrors, validate390.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate381(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate381(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate381(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate400(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate400(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate400(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate400(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate400(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate400(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate400(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate400(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate400(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate400(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate400(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate400(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate400(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate394(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+      if (!validate394(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
         vErrors = vErrors === null ? validate394.errors : append(vErrors, validate394.errors);
         errors = vErrors.length;
       }
     }
+    if (data.validTo !== undefined && func3.call(data, "validTo")) {
+      if (!validate394(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate394.errors : append(vErrors, validate394.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.state !== undefined && func3.call(data, "state")) {
+      if (!validate384(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.market !== undefined && func3.call(data, "market")) {
+      if (!validate384(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
+      if (!validate384(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
+      if (!validate404(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
+      if (!validate404(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
+      if (!validate404(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.deductible !== undefined && func3.call(data, "deductible")) {
+      if (!validate404(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.copay !== undefined && func3.call(data, "copay")) {
+      if (!validate404(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
+      if (!validate404(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
+      if (!validate404(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
+      if (!validate404(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
+      if (!validate404(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
+      if (!validate404(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
+      if (!validate404(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
+      if (!validate404(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
+      if (!validate404(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.name !== undefined && func3.call(data, "name")) {
+      if (!validate398(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate398.errors : append(vErrors, validate398.errors);
+        errors = vErrors.length;
+      }
+    }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate381(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate384(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate381(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate384(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate425(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate425.errors : append(vErrors, validate425.errors);
+      if (!validate429(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate400(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate400.errors : append(vErrors, validate400.errors);
+      if (!validate404(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate381(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate381.errors : append(vErrors, validate381.errors);
+      if (!validate384(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
         errors = vErrors.length;
+      }
+    }
+    for (const key1 of Object.keys(data)) {
+      if (pattern199.test(key1)) {
+        let data36 = data[key1];
+        const _errs39 = errors;
+        let valid2 = false;
+        const _mark0 = errors;
+        const _errs40 = errors;
+        if (!validate398(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate398.errors : append(vErrors, validate398.errors);
+          errors = vErrors.length;
+        }
+        var _valid0 = _errs40 === errors;
+        valid2 = valid2 || _valid0;
+        const _mark1 = errors;
+        const _errs41 = errors;
+        if (!validate404(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+          errors = vErrors.length;
+        }
+        var _valid1 = _errs41 === errors;
+        valid2 = valid2 || _valid1;
+        const _mark2 = errors;
+        const _errs42 = errors;
+        if (!validate429(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
+          errors = vErrors.length;
+        }
+        var _valid2 = _errs42 === errors;
+        valid2 = valid2 || _valid2;
+        const _mark3 = errors;
+        if (!valid2) {
+          const _chosen0 = func91(data36, instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3]);
+          errors = _errs39;
+          if (vErrors !== null) {
+            if (_errs39) {
+              vErrors.length = _errs39;
+            } else {
+              vErrors = null;
+            }
+          }
+          if (_chosen0 === undefined) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "anyOf", params: { titles: ["a string", "a number", "a boolean"] }, message: "must be one of several forms" });
+          } else {
+            vErrors = vErrors === null ? _chosen0 : append(vErrors, _chosen0);
+            errors = vErrors.length;
+          }
+        } else {
+          errors = _errs39;
+          if (vErrors !== null) {
+            if (_errs39) {
+              vErrors.length = _errs39;
+            } else {
+              vErrors = null;
+            }
+          }
+        }
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate380.errors = vErrors;
+  validate383.errors = vErrors;
   return errors === 0;
 }
-function validate434(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate441(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16904,10 +17128,10 @@ function validate434(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate434.errors = vErrors;
+  validate441.errors = vErrors;
   return errors === 0;
 }
-function validate433(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate440(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16931,8 +17155,8 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate434(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate434.errors : append(vErrors, validate434.errors);
+  if (!validate441(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate441.errors : append(vErrors, validate441.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -16964,10 +17188,10 @@ function validate433(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate433.errors = vErrors;
+  validate440.errors = vErrors;
   return errors === 0;
 }
-function validate432(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate439(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16983,26 +17207,26 @@ function validate432(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate433(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate433.errors : append(vErrors, validate433.errors);
+      if (!validate440(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate440.errors : append(vErrors, validate440.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate433(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate433.errors : append(vErrors, validate433.errors);
+      if (!validate440(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate440.errors : append(vErrors, validate440.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate432.errors = vErrors;
+  validate439.errors = vErrors;
   return errors === 0;
 }
-var schema790 = { "type": "object", "additionalProperties": false, "required": ["query", "fields"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "fields": { "type": "array", "minItems": 1, "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/WordsField" } } }, "type": { "type": "string", "enum": ["best_fields", "most_fields", "phrase"] }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" } } };
-var schema792 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
-function validate439(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema798 = { "type": "object", "additionalProperties": false, "required": ["query", "fields"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "fields": { "type": "array", "minItems": 1, "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/WordsField" } } }, "type": { "type": "string", "enum": ["best_fields", "most_fields", "phrase"] }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" }, "fuzziness": { "$ref": "#/$defs/Fuzziness" }, "prefix_length": { "$ref": "#/$defs/PrefixLength" } } };
+var schema800 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
+function validate446(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17013,8 +17237,8 @@ function validate439(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "fields" }, message: "must have required property '" + "fields" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!(key0 === "query" || key0 === "fields" || key0 === "type" || key0 === "operator" || key0 === "boost")) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "fields", "type", "operator", "boost"] }, message: "must NOT have additional properties" });
+      if (!(key0 === "query" || key0 === "fields" || key0 === "type" || key0 === "operator" || key0 === "boost" || key0 === "fuzziness" || key0 === "prefix_length")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "fields", "type", "operator", "boost", "fuzziness", "prefix_length"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
@@ -17062,7 +17286,7 @@ function validate439(data, { instancePath = "", parentData, parentDataProperty, 
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
             }
             if (!(data2 === "_org" || data2 === "objectId" || data2 === "objectType" || data2 === "planType" || data2 === "planName" || data2 === "planName.keyword" || data2 === "issuer" || data2 === "state" || data2 === "market" || data2 === "metalLevel" || data2 === "name" || data2 === "name.keyword" || data2 === "code" || data2 === "deductibleApplies")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "enum", params: { allowedValues: schema792.enum }, message: "must be equal to one of the allowed values" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "enum", params: { allowedValues: schema800.enum }, message: "must be equal to one of the allowed values" });
             }
           }
         }
@@ -17089,7 +17313,7 @@ function validate439(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data3 === "best_fields" || data3 === "most_fields" || data3 === "phrase")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema790.properties.type.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema798.properties.type.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.operator !== undefined && func3.call(data, "operator")) {
@@ -17098,7 +17322,7 @@ function validate439(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data4 === "or" || data4 === "and")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema790.properties.operator.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema798.properties.operator.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.boost !== undefined && func3.call(data, "boost")) {
@@ -17114,14 +17338,89 @@ function validate439(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/boost", keyword: "type", params: { type: "number" }, message: "must be number" });
       }
     }
+    if (data.fuzziness !== undefined && func3.call(data, "fuzziness")) {
+      let data6 = data.fuzziness;
+      const _errs22 = errors;
+      let valid8 = false;
+      const _mark0 = errors;
+      const _errs23 = errors;
+      if (!(typeof data6 == "number" && (!(data6 % 1) && !isNaN(data6)) && isFinite(data6))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data6 == "number" && isFinite(data6)) {
+        if (data6 > 2 || isNaN(data6)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "maximum", params: { comparison: "<=", limit: 2 }, message: "must be <= 2" });
+        }
+        if (data6 < 0 || isNaN(data6)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+      var _valid1 = _errs23 === errors;
+      valid8 = valid8 || _valid1;
+      const _mark1 = errors;
+      const _errs25 = errors;
+      if (typeof data6 === "string") {
+        if (data6.length > 4 && func0(data6) > 4) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "maxLength", params: { limit: 4 }, message: "must NOT have more than 4 characters" });
+        }
+        if (!pattern202.test(data6)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "pattern", params: { pattern: "^(AUTO|auto|[012])$" }, message: 'must match pattern "' + "^(AUTO|auto|[012])$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+      var _valid2 = _errs25 === errors;
+      valid8 = valid8 || _valid2;
+      const _mark2 = errors;
+      if (!valid8) {
+        const _chosen0 = func91(data6, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
+        errors = _errs22;
+        if (vErrors !== null) {
+          if (_errs22) {
+            vErrors.length = _errs22;
+          } else {
+            vErrors = null;
+          }
+        }
+        if (_chosen0 === undefined) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "anyOf", params: { titles: ["an integer from 0 to 2", "AUTO"] }, message: "must be one of several forms" });
+        } else {
+          vErrors = vErrors === null ? _chosen0 : append(vErrors, _chosen0);
+          errors = vErrors.length;
+        }
+      } else {
+        errors = _errs22;
+        if (vErrors !== null) {
+          if (_errs22) {
+            vErrors.length = _errs22;
+          } else {
+            vErrors = null;
+          }
+        }
+      }
+    }
+    if (data.prefix_length !== undefined && func3.call(data, "prefix_length")) {
+      let data7 = data.prefix_length;
+      if (!(typeof data7 == "number" && (!(data7 % 1) && !isNaN(data7)) && isFinite(data7))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/prefix_length", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data7 == "number" && isFinite(data7)) {
+        if (data7 > 64 || isNaN(data7)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/prefix_length", keyword: "maximum", params: { comparison: "<=", limit: 64 }, message: "must be <= 64" });
+        }
+        if (data7 < 0 || isNaN(data7)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/prefix_length", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+    }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate439.errors = vErrors;
+  validate446.errors = vErrors;
   return errors === 0;
 }
-var schema794 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_id": { "$ref": "#/$defs/TermText" }, "planId": { "$ref": "#/$defs/TermText" }, "relation": { "$ref": "#/$defs/TermRelation" }, "revision": { "$ref": "#/$defs/TermNumber" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "creationDate": { "$ref": "#/$defs/TermDate" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "planYear": { "$ref": "#/$defs/TermNumber" }, "validFrom": { "$ref": "#/$defs/TermDate" }, "validTo": { "$ref": "#/$defs/TermDate" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "birthCost": { "$ref": "#/$defs/TermNumber" }, "diabetesCost": { "$ref": "#/$defs/TermNumber" }, "fractureCost": { "$ref": "#/$defs/TermNumber" }, "deductible": { "$ref": "#/$defs/TermNumber" }, "copay": { "$ref": "#/$defs/TermNumber" }, "familyDeductible": { "$ref": "#/$defs/TermNumber" }, "drugDeductible": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermNumber" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "covered": { "$ref": "#/$defs/TermFlag" }, "coinsurance": { "$ref": "#/$defs/TermNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
-function validate443(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema804 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "anyOf": [{ "title": "a string", "$ref": "#/$defs/TermText" }, { "title": "a number", "$ref": "#/$defs/TermNumber" }, { "title": "a boolean", "$ref": "#/$defs/TermFlag" }] } }, "properties": { "_id": { "$ref": "#/$defs/TermText" }, "planId": { "$ref": "#/$defs/TermText" }, "attributes": { "$ref": "#/$defs/TermText" }, "relation": { "$ref": "#/$defs/TermRelation" }, "revision": { "$ref": "#/$defs/TermNumber" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "creationDate": { "$ref": "#/$defs/TermDate" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "planYear": { "$ref": "#/$defs/TermNumber" }, "validFrom": { "$ref": "#/$defs/TermDate" }, "validTo": { "$ref": "#/$defs/TermDate" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "birthCost": { "$ref": "#/$defs/TermNumber" }, "diabetesCost": { "$ref": "#/$defs/TermNumber" }, "fractureCost": { "$ref": "#/$defs/TermNumber" }, "deductible": { "$ref": "#/$defs/TermNumber" }, "copay": { "$ref": "#/$defs/TermNumber" }, "familyDeductible": { "$ref": "#/$defs/TermNumber" }, "drugDeductible": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermNumber" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "covered": { "$ref": "#/$defs/TermFlag" }, "coinsurance": { "$ref": "#/$defs/TermNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
+function validate450(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17165,10 +17464,10 @@ function validate443(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate443.errors = vErrors;
+  validate450.errors = vErrors;
   return errors === 0;
 }
-function validate442(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate449(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17192,8 +17491,8 @@ function validate442(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate443(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate443.errors : append(vErrors, validate443.errors);
+  if (!validate450(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate450.errors : append(vErrors, validate450.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -17225,11 +17524,11 @@ function validate442(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate442.errors = vErrors;
+  validate449.errors = vErrors;
   return errors === 0;
 }
-var schema800 = { "type": "string", "enum": ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-function validate448(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema810 = { "type": "string", "enum": ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+function validate456(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17247,7 +17546,7 @@ function validate448(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "plan" || data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "enum", params: { allowedValues: schema800.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "enum", params: { allowedValues: schema810.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.boost !== undefined && func3.call(data, "boost")) {
@@ -17266,10 +17565,10 @@ function validate448(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate448.errors = vErrors;
+  validate456.errors = vErrors;
   return errors === 0;
 }
-function validate447(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate455(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17280,14 +17579,14 @@ function validate447(data, { instancePath = "", parentData, parentDataProperty, 
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "plan" || data === "planCostShare" || data === "linkedPlanService" || data === "linkedService" || data === "planserviceCostShare" || data === "benefit" || data === "planCostShares" || data === "linkedPlanServices" || data === "planserviceCostShares" || data === "benefits")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema800.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema810.enum }, message: "must be equal to one of the allowed values" });
   }
   var _valid0 = _errs1 === errors;
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs4 = errors;
-  if (!validate448(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
+  if (!validate456(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate456.errors : append(vErrors, validate456.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs4 === errors;
@@ -17319,10 +17618,10 @@ function validate447(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate447.errors = vErrors;
+  validate455.errors = vErrors;
   return errors === 0;
 }
-function validate452(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate460(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17356,10 +17655,10 @@ function validate452(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate452.errors = vErrors;
+  validate460.errors = vErrors;
   return errors === 0;
 }
-function validate451(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate459(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17373,8 +17672,8 @@ function validate451(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate452(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
+  if (!validate460(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate460.errors : append(vErrors, validate460.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -17406,10 +17705,10 @@ function validate451(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate451.errors = vErrors;
+  validate459.errors = vErrors;
   return errors === 0;
 }
-function validate460(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate468(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17501,10 +17800,10 @@ function validate460(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate460.errors = vErrors;
+  validate468.errors = vErrors;
   return errors === 0;
 }
-function validate459(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate467(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17576,8 +17875,8 @@ function validate459(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate460(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate460.errors : append(vErrors, validate460.errors);
+  if (!validate468(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate468.errors : append(vErrors, validate468.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
@@ -17609,10 +17908,10 @@ function validate459(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate459.errors = vErrors;
+  validate467.errors = vErrors;
   return errors === 0;
 }
-function validate487(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate495(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17645,10 +17944,10 @@ function validate487(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate487.errors = vErrors;
+  validate495.errors = vErrors;
   return errors === 0;
 }
-function validate486(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate494(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17662,8 +17961,8 @@ function validate486(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate487(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
+  if (!validate495(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate495.errors : append(vErrors, validate495.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
@@ -17695,10 +17994,10 @@ function validate486(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate486.errors = vErrors;
+  validate494.errors = vErrors;
   return errors === 0;
 }
-function validate441(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate448(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17709,228 +18008,292 @@ function validate441(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema794.properties, key0)) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
+      if (!(func3.call(schema804.properties, key0) || pattern199.test(key0))) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "attributes", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate442(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate442(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.attributes !== undefined && func3.call(data, "attributes")) {
+      if (!validate449(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.relation !== undefined && func3.call(data, "relation")) {
-      if (!validate447(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
+      if (!validate455(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate451(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate442(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate442(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate442(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate442(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate459(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate467(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate467.errors : append(vErrors, validate467.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate442(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate442(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate451(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate459(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate467(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate467.errors : append(vErrors, validate467.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate459(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate467(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate467.errors : append(vErrors, validate467.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate442(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate442(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate442(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate451(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate451(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate451(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate451(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate451(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate451(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate451(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate451(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate451(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate451(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate451(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate451(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate451(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate442(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate442(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate486(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate486.errors : append(vErrors, validate486.errors);
+      if (!validate494(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate451(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate451.errors : append(vErrors, validate451.errors);
+      if (!validate459(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate442(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
+      }
+    }
+    for (const key1 of Object.keys(data)) {
+      if (pattern199.test(key1)) {
+        let data36 = data[key1];
+        const _errs39 = errors;
+        let valid2 = false;
+        const _mark0 = errors;
+        const _errs40 = errors;
+        if (!validate449(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+          errors = vErrors.length;
+        }
+        var _valid0 = _errs40 === errors;
+        valid2 = valid2 || _valid0;
+        const _mark1 = errors;
+        const _errs41 = errors;
+        if (!validate459(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+          errors = vErrors.length;
+        }
+        var _valid1 = _errs41 === errors;
+        valid2 = valid2 || _valid1;
+        const _mark2 = errors;
+        const _errs42 = errors;
+        if (!validate494(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+          errors = vErrors.length;
+        }
+        var _valid2 = _errs42 === errors;
+        valid2 = valid2 || _valid2;
+        const _mark3 = errors;
+        if (!valid2) {
+          const _chosen0 = func91(data36, instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3]);
+          errors = _errs39;
+          if (vErrors !== null) {
+            if (_errs39) {
+              vErrors.length = _errs39;
+            } else {
+              vErrors = null;
+            }
+          }
+          if (_chosen0 === undefined) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "anyOf", params: { titles: ["a string", "a number", "a boolean"] }, message: "must be one of several forms" });
+          } else {
+            vErrors = vErrors === null ? _chosen0 : append(vErrors, _chosen0);
+            errors = vErrors.length;
+          }
+        } else {
+          errors = _errs39;
+          if (vErrors !== null) {
+            if (_errs39) {
+              vErrors.length = _errs39;
+            } else {
+              vErrors = null;
+            }
+          }
+        }
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate441.errors = vErrors;
+  validate448.errors = vErrors;
   return errors === 0;
 }
-var schema815 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_id": { "$ref": "#/$defs/TermsText" }, "planId": { "$ref": "#/$defs/TermsText" }, "_org": { "$ref": "#/$defs/TermsText" }, "objectId": { "$ref": "#/$defs/TermsText" }, "objectType": { "$ref": "#/$defs/TermsText" }, "planType": { "$ref": "#/$defs/TermsText" }, "creationDate": { "$ref": "#/$defs/TermsDate" }, "planName.keyword": { "$ref": "#/$defs/TermsText" }, "issuer": { "$ref": "#/$defs/TermsText" }, "planYear": { "$ref": "#/$defs/TermsNumber" }, "validFrom": { "$ref": "#/$defs/TermsDate" }, "validTo": { "$ref": "#/$defs/TermsDate" }, "state": { "$ref": "#/$defs/TermsText" }, "market": { "$ref": "#/$defs/TermsText" }, "metalLevel": { "$ref": "#/$defs/TermsText" }, "birthCost": { "$ref": "#/$defs/TermsNumber" }, "diabetesCost": { "$ref": "#/$defs/TermsNumber" }, "fractureCost": { "$ref": "#/$defs/TermsNumber" }, "deductible": { "$ref": "#/$defs/TermsNumber" }, "copay": { "$ref": "#/$defs/TermsNumber" }, "familyDeductible": { "$ref": "#/$defs/TermsNumber" }, "drugDeductible": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermsNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermsNumber" }, "name.keyword": { "$ref": "#/$defs/TermsText" }, "code": { "$ref": "#/$defs/TermsText" }, "coinsurance": { "$ref": "#/$defs/TermsNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermsText" } } };
-function validate494(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema825 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "anyOf": [{ "title": "a list of strings", "$ref": "#/$defs/TermsText" }, { "title": "a list of numbers", "$ref": "#/$defs/TermsNumber" }] } }, "properties": { "_id": { "$ref": "#/$defs/TermsText" }, "planId": { "$ref": "#/$defs/TermsText" }, "attributes": { "$ref": "#/$defs/TermsText" }, "_org": { "$ref": "#/$defs/TermsText" }, "objectId": { "$ref": "#/$defs/TermsText" }, "objectType": { "$ref": "#/$defs/TermsText" }, "planType": { "$ref": "#/$defs/TermsText" }, "creationDate": { "$ref": "#/$defs/TermsDate" }, "planName.keyword": { "$ref": "#/$defs/TermsText" }, "issuer": { "$ref": "#/$defs/TermsText" }, "planYear": { "$ref": "#/$defs/TermsNumber" }, "validFrom": { "$ref": "#/$defs/TermsDate" }, "validTo": { "$ref": "#/$defs/TermsDate" }, "state": { "$ref": "#/$defs/TermsText" }, "market": { "$ref": "#/$defs/TermsText" }, "metalLevel": { "$ref": "#/$defs/TermsText" }, "birthCost": { "$ref": "#/$defs/TermsNumber" }, "diabetesCost": { "$ref": "#/$defs/TermsNumber" }, "fractureCost": { "$ref": "#/$defs/TermsNumber" }, "deductible": { "$ref": "#/$defs/TermsNumber" }, "copay": { "$ref": "#/$defs/TermsNumber" }, "familyDeductible": { "$ref": "#/$defs/TermsNumber" }, "drugDeductible": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermsNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermsNumber" }, "name.keyword": { "$ref": "#/$defs/TermsText" }, "code": { "$ref": "#/$defs/TermsText" }, "coinsurance": { "$ref": "#/$defs/TermsNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermsText" } } };
+function validate505(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -17987,10 +18350,10 @@ function validate494(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate494.errors = vErrors;
+  validate505.errors = vErrors;
   return errors === 0;
 }
-function validate501(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate513(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -18095,10 +18458,10 @@ function validate501(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate501.errors = vErrors;
+  validate513.errors = vErrors;
   return errors === 0;
 }
-function validate493(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate504(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -18109,105 +18472,111 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema815.properties, key0)) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
+      if (!(func3.call(schema825.properties, key0) || pattern199.test(key0))) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "attributes", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate494(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate505(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate494(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate505(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.attributes !== undefined && func3.call(data, "attributes")) {
+      if (!validate505(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate494(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate505(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate494(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate505(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate494(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate505(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate494(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate505(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate501(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate501.errors : append(vErrors, validate501.errors);
+      if (!validate513(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate513.errors : append(vErrors, validate513.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate494(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate505(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate494(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate505(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      let data9 = data.planYear;
-      const _errs14 = errors;
-      let valid2 = true;
+      let data10 = data.planYear;
       const _errs15 = errors;
-      if (Array.isArray(data9)) {
-        if (data9.length < 1001) {
+      let valid2 = true;
+      const _errs16 = errors;
+      if (Array.isArray(data10)) {
+        if (data10.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid0 = _errs15 === errors;
-      errors = _errs14;
+      var _valid0 = _errs16 === errors;
+      errors = _errs15;
       if (vErrors !== null) {
-        if (_errs14) {
-          vErrors.length = _errs14;
+        if (_errs15) {
+          vErrors.length = _errs15;
         } else {
           vErrors = null;
         }
       }
       if (!_valid0) {
-        const _errs16 = errors;
-        if (Array.isArray(data9)) {
-          const len0 = data9.length;
+        const _errs17 = errors;
+        if (Array.isArray(data10)) {
+          const len0 = data10.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            let data10 = data9[i0];
-            if (!(typeof data10 == "number" && isFinite(data10))) {
+            let data11 = data10[i0];
+            if (!(typeof data11 == "number" && isFinite(data11))) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/planYear/" + i0, keyword: "type", params: { type: "number" }, message: "must be number" });
             }
           }
         }
-        var _valid0 = _errs16 === errors;
+        var _valid0 = _errs17 === errors;
         valid2 = _valid0;
       }
       if (!valid2) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/planYear", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data9)) {
-        if (data9.length > 1000) {
+      if (Array.isArray(data10)) {
+        if (data10.length > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planYear", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
         }
-        if (data9.length < 1) {
+        if (data10.length < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planYear", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
         }
       } else {
@@ -18215,76 +18584,76 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate501(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate501.errors : append(vErrors, validate501.errors);
+      if (!validate513(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate513.errors : append(vErrors, validate513.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate501(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate501.errors : append(vErrors, validate501.errors);
+      if (!validate513(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate513.errors : append(vErrors, validate513.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate494(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate505(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate494(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate505(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate494(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate505(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      let data16 = data.birthCost;
-      const _errs27 = errors;
-      let valid6 = true;
+      let data17 = data.birthCost;
       const _errs28 = errors;
-      if (Array.isArray(data16)) {
-        if (data16.length < 1001) {
+      let valid6 = true;
+      const _errs29 = errors;
+      if (Array.isArray(data17)) {
+        if (data17.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid1 = _errs28 === errors;
-      errors = _errs27;
+      var _valid1 = _errs29 === errors;
+      errors = _errs28;
       if (vErrors !== null) {
-        if (_errs27) {
-          vErrors.length = _errs27;
+        if (_errs28) {
+          vErrors.length = _errs28;
         } else {
           vErrors = null;
         }
       }
       if (!_valid1) {
-        const _errs29 = errors;
-        if (Array.isArray(data16)) {
-          const len1 = data16.length;
+        const _errs30 = errors;
+        if (Array.isArray(data17)) {
+          const len1 = data17.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            let data17 = data16[i1];
-            if (!(typeof data17 == "number" && isFinite(data17))) {
+            let data18 = data17[i1];
+            if (!(typeof data18 == "number" && isFinite(data18))) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/birthCost/" + i1, keyword: "type", params: { type: "number" }, message: "must be number" });
             }
           }
         }
-        var _valid1 = _errs29 === errors;
+        var _valid1 = _errs30 === errors;
         valid6 = _valid1;
       }
       if (!valid6) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/birthCost", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data16)) {
-        if (data16.length > 1000) {
+      if (Array.isArray(data17)) {
+        if (data17.length > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/birthCost", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
         }
-        if (data16.length < 1) {
+        if (data17.length < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/birthCost", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
         }
       } else {
@@ -18292,46 +18661,46 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      let data18 = data.diabetesCost;
-      const _errs35 = errors;
-      let valid10 = true;
+      let data19 = data.diabetesCost;
       const _errs36 = errors;
-      if (Array.isArray(data18)) {
-        if (data18.length < 1001) {
+      let valid10 = true;
+      const _errs37 = errors;
+      if (Array.isArray(data19)) {
+        if (data19.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid2 = _errs36 === errors;
-      errors = _errs35;
+      var _valid2 = _errs37 === errors;
+      errors = _errs36;
       if (vErrors !== null) {
-        if (_errs35) {
-          vErrors.length = _errs35;
+        if (_errs36) {
+          vErrors.length = _errs36;
         } else {
           vErrors = null;
         }
       }
       if (!_valid2) {
-        const _errs37 = errors;
-        if (Array.isArray(data18)) {
-          const len2 = data18.length;
+        const _errs38 = errors;
+        if (Array.isArray(data19)) {
+          const len2 = data19.length;
           for (let i2 = 0;i2 < len2; i2++) {
-            let data19 = data18[i2];
-            if (!(typeof data19 == "number" && isFinite(data19))) {
+            let data20 = data19[i2];
+            if (!(typeof data20 == "number" && isFinite(data20))) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/diabetesCost/" + i2, keyword: "type", params: { type: "number" }, message: "must be number" });
             }
           }
         }
-        var _valid2 = _errs37 === errors;
+        var _valid2 = _errs38 === errors;
         valid10 = _valid2;
       }
       if (!valid10) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/diabetesCost", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data18)) {
-        if (data18.length > 1000) {
+      if (Array.isArray(data19)) {
+        if (data19.length > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/diabetesCost", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
         }
-        if (data18.length < 1) {
+        if (data19.length < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/diabetesCost", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
         }
       } else {
@@ -18339,46 +18708,46 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      let data20 = data.fractureCost;
-      const _errs43 = errors;
-      let valid14 = true;
+      let data21 = data.fractureCost;
       const _errs44 = errors;
-      if (Array.isArray(data20)) {
-        if (data20.length < 1001) {
+      let valid14 = true;
+      const _errs45 = errors;
+      if (Array.isArray(data21)) {
+        if (data21.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid3 = _errs44 === errors;
-      errors = _errs43;
+      var _valid3 = _errs45 === errors;
+      errors = _errs44;
       if (vErrors !== null) {
-        if (_errs43) {
-          vErrors.length = _errs43;
+        if (_errs44) {
+          vErrors.length = _errs44;
         } else {
           vErrors = null;
         }
       }
       if (!_valid3) {
-        const _errs45 = errors;
-        if (Array.isArray(data20)) {
-          const len3 = data20.length;
+        const _errs46 = errors;
+        if (Array.isArray(data21)) {
+          const len3 = data21.length;
           for (let i3 = 0;i3 < len3; i3++) {
-            let data21 = data20[i3];
-            if (!(typeof data21 == "number" && isFinite(data21))) {
+            let data22 = data21[i3];
+            if (!(typeof data22 == "number" && isFinite(data22))) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/fractureCost/" + i3, keyword: "type", params: { type: "number" }, message: "must be number" });
             }
           }
         }
-        var _valid3 = _errs45 === errors;
+        var _valid3 = _errs46 === errors;
         valid14 = _valid3;
       }
       if (!valid14) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/fractureCost", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data20)) {
-        if (data20.length > 1000) {
+      if (Array.isArray(data21)) {
+        if (data21.length > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/fractureCost", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
         }
-        if (data20.length < 1) {
+        if (data21.length < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/fractureCost", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
         }
       } else {
@@ -18386,46 +18755,46 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      let data22 = data.deductible;
-      const _errs51 = errors;
-      let valid18 = true;
+      let data23 = data.deductible;
       const _errs52 = errors;
-      if (Array.isArray(data22)) {
-        if (data22.length < 1001) {
+      let valid18 = true;
+      const _errs53 = errors;
+      if (Array.isArray(data23)) {
+        if (data23.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid4 = _errs52 === errors;
-      errors = _errs51;
+      var _valid4 = _errs53 === errors;
+      errors = _errs52;
       if (vErrors !== null) {
-        if (_errs51) {
-          vErrors.length = _errs51;
+        if (_errs52) {
+          vErrors.length = _errs52;
         } else {
           vErrors = null;
         }
       }
       if (!_valid4) {
-        const _errs53 = errors;
-        if (Array.isArray(data22)) {
-          const len4 = data22.length;
+        const _errs54 = errors;
+        if (Array.isArray(data23)) {
+          const len4 = data23.length;
           for (let i4 = 0;i4 < len4; i4++) {
-            let data23 = data22[i4];
-            if (!(typeof data23 == "number" && isFinite(data23))) {
+            let data24 = data23[i4];
+            if (!(typeof data24 == "number" && isFinite(data24))) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductible/" + i4, keyword: "type", params: { type: "number" }, message: "must be number" });
             }
           }
         }
-        var _valid4 = _errs53 === errors;
+        var _valid4 = _errs54 === errors;
         valid18 = _valid4;
       }
       if (!valid18) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductible", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data22)) {
-        if (data22.length > 1000) {
+      if (Array.isArray(data23)) {
+        if (data23.length > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductible", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
         }
-        if (data22.length < 1) {
+        if (data23.length < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductible", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
         }
       } else {
@@ -18433,46 +18802,46 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      let data24 = data.copay;
-      const _errs59 = errors;
-      let valid22 = true;
+      let data25 = data.copay;
       const _errs60 = errors;
-      if (Array.isArray(data24)) {
-        if (data24.length < 1001) {
+      let valid22 = true;
+      const _errs61 = errors;
+      if (Array.isArray(data25)) {
+        if (data25.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid5 = _errs60 === errors;
-      errors = _errs59;
+      var _valid5 = _errs61 === errors;
+      errors = _errs60;
       if (vErrors !== null) {
-        if (_errs59) {
-          vErrors.length = _errs59;
+        if (_errs60) {
+          vErrors.length = _errs60;
         } else {
           vErrors = null;
         }
       }
       if (!_valid5) {
-        const _errs61 = errors;
-        if (Array.isArray(data24)) {
-          const len5 = data24.length;
+        const _errs62 = errors;
+        if (Array.isArray(data25)) {
+          const len5 = data25.length;
           for (let i5 = 0;i5 < len5; i5++) {
-            let data25 = data24[i5];
-            if (!(typeof data25 == "number" && isFinite(data25))) {
+            let data26 = data25[i5];
+            if (!(typeof data26 == "number" && isFinite(data26))) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/copay/" + i5, keyword: "type", params: { type: "number" }, message: "must be number" });
             }
           }
         }
-        var _valid5 = _errs61 === errors;
+        var _valid5 = _errs62 === errors;
         valid22 = _valid5;
       }
       if (!valid22) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/copay", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data24)) {
-        if (data24.length > 1000) {
+      if (Array.isArray(data25)) {
+        if (data25.length > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/copay", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
         }
-        if (data24.length < 1) {
+        if (data25.length < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/copay", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
         }
       } else {
@@ -18480,46 +18849,46 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      let data26 = data.familyDeductible;
-      const _errs67 = errors;
-      let valid26 = true;
+      let data27 = data.familyDeductible;
       const _errs68 = errors;
-      if (Array.isArray(data26)) {
-        if (data26.length < 1001) {
+      let valid26 = true;
+      const _errs69 = errors;
+      if (Array.isArray(data27)) {
+        if (data27.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid6 = _errs68 === errors;
-      errors = _errs67;
+      var _valid6 = _errs69 === errors;
+      errors = _errs68;
       if (vErrors !== null) {
-        if (_errs67) {
-          vErrors.length = _errs67;
+        if (_errs68) {
+          vErrors.length = _errs68;
         } else {
           vErrors = null;
         }
       }
       if (!_valid6) {
-        const _errs69 = errors;
-        if (Array.isArray(data26)) {
-          const len6 = data26.length;
+        const _errs70 = errors;
+        if (Array.isArray(data27)) {
+          const len6 = data27.length;
           for (let i6 = 0;i6 < len6; i6++) {
-            let data27 = data26[i6];
-            if (!(typeof data27 == "number" && isFinite(data27))) {
+            let data28 = data27[i6];
+            if (!(typeof data28 == "number" && isFinite(data28))) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDeductible/" + i6, keyword: "type", params: { type: "number" }, message: "must be number" });
             }
           }
         }
-        var _valid6 = _errs69 === errors;
+        var _valid6 = _errs70 === errors;
         valid26 = _valid6;
       }
       if (!valid26) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDeductible", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data26)) {
-        if (data26.length > 1000) {
+      if (Array.isArray(data27)) {
+        if (data27.length > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDeductible", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
         }
-        if (data26.length < 1) {
+        if (data27.length < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDeductible", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
         }
       } else {
@@ -18527,46 +18896,46 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      let data28 = data.drugDeductible;
-      const _errs75 = errors;
-      let valid30 = true;
+      let data29 = data.drugDeductible;
       const _errs76 = errors;
-      if (Array.isArray(data28)) {
-        if (data28.length < 1001) {
+      let valid30 = true;
+      const _errs77 = errors;
+      if (Array.isArray(data29)) {
+        if (data29.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid7 = _errs76 === errors;
-      errors = _errs75;
+      var _valid7 = _errs77 === errors;
+      errors = _errs76;
       if (vErrors !== null) {
-        if (_errs75) {
-          vErrors.length = _errs75;
+        if (_errs76) {
+          vErrors.length = _errs76;
         } else {
           vErrors = null;
         }
       }
       if (!_valid7) {
-        const _errs77 = errors;
-        if (Array.isArray(data28)) {
-          const len7 = data28.length;
+        const _errs78 = errors;
+        if (Array.isArray(data29)) {
+          const len7 = data29.length;
           for (let i7 = 0;i7 < len7; i7++) {
-            let data29 = data28[i7];
-            if (!(typeof data29 == "number" && isFinite(data29))) {
+            let data30 = data29[i7];
+            if (!(typeof data30 == "number" && isFinite(data30))) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugDeductible/" + i7, keyword: "type", params: { type: "number" }, message: "must be number" });
             }
           }
         }
-        var _valid7 = _errs77 === errors;
+        var _valid7 = _errs78 === errors;
         valid30 = _valid7;
       }
       if (!valid30) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugDeductible", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data28)) {
-        if (data28.length > 1000) {
+      if (Array.isArray(data29)) {
+        if (data29.length > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugDeductible", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
         }
-        if (data28.length < 1) {
+        if (data29.length < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugDeductible", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
         }
       } else {
@@ -18574,46 +18943,46 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      let data30 = data.familyDrugDeductible;
-      const _errs83 = errors;
-      let valid34 = true;
+      let data31 = data.familyDrugDeductible;
       const _errs84 = errors;
-      if (Array.isArray(data30)) {
-        if (data30.length < 1001) {
+      let valid34 = true;
+      const _errs85 = errors;
+      if (Array.isArray(data31)) {
+        if (data31.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid8 = _errs84 === errors;
-      errors = _errs83;
+      var _valid8 = _errs85 === errors;
+      errors = _errs84;
       if (vErrors !== null) {
-        if (_errs83) {
-          vErrors.length = _errs83;
+        if (_errs84) {
+          vErrors.length = _errs84;
         } else {
           vErrors = null;
         }
       }
       if (!_valid8) {
-        const _errs85 = errors;
-        if (Array.isArray(data30)) {
-          const len8 = data30.length;
+        const _errs86 = errors;
+        if (Array.isArray(data31)) {
+          const len8 = data31.length;
           for (let i8 = 0;i8 < len8; i8++) {
-            let data31 = data30[i8];
-            if (!(typeof data31 == "number" && isFinite(data31))) {
+            let data32 = data31[i8];
+            if (!(typeof data32 == "number" && isFinite(data32))) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDrugDeductible/" + i8, keyword: "type", params: { type: "number" }, message: "must be number" });
             }
           }
         }
-        var _valid8 = _errs85 === errors;
+        var _valid8 = _errs86 === errors;
         valid34 = _valid8;
       }
       if (!valid34) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDrugDeductible", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data30)) {
-        if (data30.length > 1000) {
+      if (Array.isArray(data31)) {
+        if (data31.length > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDrugDeductible", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
         }
-        if (data30.length < 1) {
+        if (data31.length < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDrugDeductible", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
         }
       } else {
@@ -18621,46 +18990,46 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      let data32 = data.outOfPocketLimit;
-      const _errs91 = errors;
-      let valid38 = true;
+      let data33 = data.outOfPocketLimit;
       const _errs92 = errors;
-      if (Array.isArray(data32)) {
-        if (data32.length < 1001) {
+      let valid38 = true;
+      const _errs93 = errors;
+      if (Array.isArray(data33)) {
+        if (data33.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid9 = _errs92 === errors;
-      errors = _errs91;
+      var _valid9 = _errs93 === errors;
+      errors = _errs92;
       if (vErrors !== null) {
-        if (_errs91) {
-          vErrors.length = _errs91;
+        if (_errs92) {
+          vErrors.length = _errs92;
         } else {
           vErrors = null;
         }
       }
       if (!_valid9) {
-        const _errs93 = errors;
-        if (Array.isArray(data32)) {
-          const len9 = data32.length;
+        const _errs94 = errors;
+        if (Array.isArray(data33)) {
+          const len9 = data33.length;
           for (let i9 = 0;i9 < len9; i9++) {
-            let data33 = data32[i9];
-            if (!(typeof data33 == "number" && isFinite(data33))) {
+            let data34 = data33[i9];
+            if (!(typeof data34 == "number" && isFinite(data34))) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/outOfPocketLimit/" + i9, keyword: "type", params: { type: "number" }, message: "must be number" });
             }
           }
         }
-        var _valid9 = _errs93 === errors;
+        var _valid9 = _errs94 === errors;
         valid38 = _valid9;
       }
       if (!valid38) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/outOfPocketLimit", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data32)) {
-        if (data32.length > 1000) {
+      if (Array.isArray(data33)) {
+        if (data33.length > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/outOfPocketLimit", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
         }
-        if (data32.length < 1) {
+        if (data33.length < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/outOfPocketLimit", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
         }
       } else {
@@ -18668,46 +19037,46 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      let data34 = data.familyOutOfPocketLimit;
-      const _errs99 = errors;
-      let valid42 = true;
+      let data35 = data.familyOutOfPocketLimit;
       const _errs100 = errors;
-      if (Array.isArray(data34)) {
-        if (data34.length < 1001) {
+      let valid42 = true;
+      const _errs101 = errors;
+      if (Array.isArray(data35)) {
+        if (data35.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid10 = _errs100 === errors;
-      errors = _errs99;
+      var _valid10 = _errs101 === errors;
+      errors = _errs100;
       if (vErrors !== null) {
-        if (_errs99) {
-          vErrors.length = _errs99;
+        if (_errs100) {
+          vErrors.length = _errs100;
         } else {
           vErrors = null;
         }
       }
       if (!_valid10) {
-        const _errs101 = errors;
-        if (Array.isArray(data34)) {
-          const len10 = data34.length;
+        const _errs102 = errors;
+        if (Array.isArray(data35)) {
+          const len10 = data35.length;
           for (let i10 = 0;i10 < len10; i10++) {
-            let data35 = data34[i10];
-            if (!(typeof data35 == "number" && isFinite(data35))) {
+            let data36 = data35[i10];
+            if (!(typeof data36 == "number" && isFinite(data36))) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyOutOfPocketLimit/" + i10, keyword: "type", params: { type: "number" }, message: "must be number" });
             }
           }
         }
-        var _valid10 = _errs101 === errors;
+        var _valid10 = _errs102 === errors;
         valid42 = _valid10;
       }
       if (!valid42) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyOutOfPocketLimit", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data34)) {
-        if (data34.length > 1000) {
+      if (Array.isArray(data35)) {
+        if (data35.length > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyOutOfPocketLimit", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
         }
-        if (data34.length < 1) {
+        if (data35.length < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyOutOfPocketLimit", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
         }
       } else {
@@ -18715,46 +19084,46 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      let data36 = data.familyDeductiblePerPerson;
-      const _errs107 = errors;
-      let valid46 = true;
+      let data37 = data.familyDeductiblePerPerson;
       const _errs108 = errors;
-      if (Array.isArray(data36)) {
-        if (data36.length < 1001) {
+      let valid46 = true;
+      const _errs109 = errors;
+      if (Array.isArray(data37)) {
+        if (data37.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid11 = _errs108 === errors;
-      errors = _errs107;
+      var _valid11 = _errs109 === errors;
+      errors = _errs108;
       if (vErrors !== null) {
-        if (_errs107) {
-          vErrors.length = _errs107;
+        if (_errs108) {
+          vErrors.length = _errs108;
         } else {
           vErrors = null;
         }
       }
       if (!_valid11) {
-        const _errs109 = errors;
-        if (Array.isArray(data36)) {
-          const len11 = data36.length;
+        const _errs110 = errors;
+        if (Array.isArray(data37)) {
+          const len11 = data37.length;
           for (let i11 = 0;i11 < len11; i11++) {
-            let data37 = data36[i11];
-            if (!(typeof data37 == "number" && isFinite(data37))) {
+            let data38 = data37[i11];
+            if (!(typeof data38 == "number" && isFinite(data38))) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDeductiblePerPerson/" + i11, keyword: "type", params: { type: "number" }, message: "must be number" });
             }
           }
         }
-        var _valid11 = _errs109 === errors;
+        var _valid11 = _errs110 === errors;
         valid46 = _valid11;
       }
       if (!valid46) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDeductiblePerPerson", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data36)) {
-        if (data36.length > 1000) {
+      if (Array.isArray(data37)) {
+        if (data37.length > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDeductiblePerPerson", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
         }
-        if (data36.length < 1) {
+        if (data37.length < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDeductiblePerPerson", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
         }
       } else {
@@ -18762,46 +19131,46 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      let data38 = data.familyDrugDeductiblePerPerson;
-      const _errs115 = errors;
-      let valid50 = true;
+      let data39 = data.familyDrugDeductiblePerPerson;
       const _errs116 = errors;
-      if (Array.isArray(data38)) {
-        if (data38.length < 1001) {
+      let valid50 = true;
+      const _errs117 = errors;
+      if (Array.isArray(data39)) {
+        if (data39.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid12 = _errs116 === errors;
-      errors = _errs115;
+      var _valid12 = _errs117 === errors;
+      errors = _errs116;
       if (vErrors !== null) {
-        if (_errs115) {
-          vErrors.length = _errs115;
+        if (_errs116) {
+          vErrors.length = _errs116;
         } else {
           vErrors = null;
         }
       }
       if (!_valid12) {
-        const _errs117 = errors;
-        if (Array.isArray(data38)) {
-          const len12 = data38.length;
+        const _errs118 = errors;
+        if (Array.isArray(data39)) {
+          const len12 = data39.length;
           for (let i12 = 0;i12 < len12; i12++) {
-            let data39 = data38[i12];
-            if (!(typeof data39 == "number" && isFinite(data39))) {
+            let data40 = data39[i12];
+            if (!(typeof data40 == "number" && isFinite(data40))) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDrugDeductiblePerPerson/" + i12, keyword: "type", params: { type: "number" }, message: "must be number" });
             }
           }
         }
-        var _valid12 = _errs117 === errors;
+        var _valid12 = _errs118 === errors;
         valid50 = _valid12;
       }
       if (!valid50) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDrugDeductiblePerPerson", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data38)) {
-        if (data38.length > 1000) {
+      if (Array.isArray(data39)) {
+        if (data39.length > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDrugDeductiblePerPerson", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
         }
-        if (data38.length < 1) {
+        if (data39.length < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyDrugDeductiblePerPerson", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
         }
       } else {
@@ -18809,46 +19178,46 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      let data40 = data.familyOutOfPocketLimitPerPerson;
-      const _errs123 = errors;
-      let valid54 = true;
+      let data41 = data.familyOutOfPocketLimitPerPerson;
       const _errs124 = errors;
-      if (Array.isArray(data40)) {
-        if (data40.length < 1001) {
+      let valid54 = true;
+      const _errs125 = errors;
+      if (Array.isArray(data41)) {
+        if (data41.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid13 = _errs124 === errors;
-      errors = _errs123;
+      var _valid13 = _errs125 === errors;
+      errors = _errs124;
       if (vErrors !== null) {
-        if (_errs123) {
-          vErrors.length = _errs123;
+        if (_errs124) {
+          vErrors.length = _errs124;
         } else {
           vErrors = null;
         }
       }
       if (!_valid13) {
-        const _errs125 = errors;
-        if (Array.isArray(data40)) {
-          const len13 = data40.length;
+        const _errs126 = errors;
+        if (Array.isArray(data41)) {
+          const len13 = data41.length;
           for (let i13 = 0;i13 < len13; i13++) {
-            let data41 = data40[i13];
-            if (!(typeof data41 == "number" && isFinite(data41))) {
+            let data42 = data41[i13];
+            if (!(typeof data42 == "number" && isFinite(data42))) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyOutOfPocketLimitPerPerson/" + i13, keyword: "type", params: { type: "number" }, message: "must be number" });
             }
           }
         }
-        var _valid13 = _errs125 === errors;
+        var _valid13 = _errs126 === errors;
         valid54 = _valid13;
       }
       if (!valid54) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data40)) {
-        if (data40.length > 1000) {
+      if (Array.isArray(data41)) {
+        if (data41.length > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
         }
-        if (data40.length < 1) {
+        if (data41.length < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
         }
       } else {
@@ -18856,58 +19225,58 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate494(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate505(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate494(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate505(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      let data44 = data.coinsurance;
-      const _errs133 = errors;
-      let valid58 = true;
+      let data45 = data.coinsurance;
       const _errs134 = errors;
-      if (Array.isArray(data44)) {
-        if (data44.length < 1001) {
+      let valid58 = true;
+      const _errs135 = errors;
+      if (Array.isArray(data45)) {
+        if (data45.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid14 = _errs134 === errors;
-      errors = _errs133;
+      var _valid14 = _errs135 === errors;
+      errors = _errs134;
       if (vErrors !== null) {
-        if (_errs133) {
-          vErrors.length = _errs133;
+        if (_errs134) {
+          vErrors.length = _errs134;
         } else {
           vErrors = null;
         }
       }
       if (!_valid14) {
-        const _errs135 = errors;
-        if (Array.isArray(data44)) {
-          const len14 = data44.length;
+        const _errs136 = errors;
+        if (Array.isArray(data45)) {
+          const len14 = data45.length;
           for (let i14 = 0;i14 < len14; i14++) {
-            let data45 = data44[i14];
-            if (!(typeof data45 == "number" && isFinite(data45))) {
+            let data46 = data45[i14];
+            if (!(typeof data46 == "number" && isFinite(data46))) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/coinsurance/" + i14, keyword: "type", params: { type: "number" }, message: "must be number" });
             }
           }
         }
-        var _valid14 = _errs135 === errors;
+        var _valid14 = _errs136 === errors;
         valid58 = _valid14;
       }
       if (!valid58) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/coinsurance", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data44)) {
-        if (data44.length > 1000) {
+      if (Array.isArray(data45)) {
+        if (data45.length > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/coinsurance", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
         }
-        if (data44.length < 1) {
+        if (data45.length < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/coinsurance", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
         }
       } else {
@@ -18915,19 +19284,109 @@ function validate493(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate494(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate505(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
+      }
+    }
+    for (const key1 of Object.keys(data)) {
+      if (pattern199.test(key1)) {
+        let data48 = data[key1];
+        const _errs141 = errors;
+        let valid62 = false;
+        const _mark0 = errors;
+        const _errs142 = errors;
+        if (!validate505(data48, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+          errors = vErrors.length;
+        }
+        var _valid15 = _errs142 === errors;
+        valid62 = valid62 || _valid15;
+        const _mark1 = errors;
+        const _errs143 = errors;
+        const _errs146 = errors;
+        let valid64 = true;
+        const _errs147 = errors;
+        if (Array.isArray(data48)) {
+          if (data48.length < 1001) {
+            errors = (vErrors ??= []).push({});
+          }
+        }
+        var _valid17 = _errs147 === errors;
+        errors = _errs146;
+        if (vErrors !== null) {
+          if (_errs146) {
+            vErrors.length = _errs146;
+          } else {
+            vErrors = null;
+          }
+        }
+        if (!_valid17) {
+          const _errs148 = errors;
+          if (Array.isArray(data48)) {
+            const len15 = data48.length;
+            for (let i15 = 0;i15 < len15; i15++) {
+              let data49 = data48[i15];
+              if (!(typeof data49 == "number" && isFinite(data49))) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i15, keyword: "type", params: { type: "number" }, message: "must be number" });
+              }
+            }
+          }
+          var _valid17 = _errs148 === errors;
+          valid64 = _valid17;
+        }
+        if (!valid64) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+        }
+        if (Array.isArray(data48)) {
+          if (data48.length > 1000) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
+          }
+          if (data48.length < 1) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
+          }
+        } else {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: "array" }, message: "must be array" });
+        }
+        var _valid16 = _errs143 === errors;
+        valid62 = valid62 || _valid16;
+        const _mark2 = errors;
+        if (!valid62) {
+          const _chosen0 = func91(data48, instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2]);
+          errors = _errs141;
+          if (vErrors !== null) {
+            if (_errs141) {
+              vErrors.length = _errs141;
+            } else {
+              vErrors = null;
+            }
+          }
+          if (_chosen0 === undefined) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "anyOf", params: { titles: ["a list of strings", "a list of numbers"] }, message: "must be one of several forms" });
+          } else {
+            vErrors = vErrors === null ? _chosen0 : append(vErrors, _chosen0);
+            errors = vErrors.length;
+          }
+        } else {
+          errors = _errs141;
+          if (vErrors !== null) {
+            if (_errs141) {
+              vErrors.length = _errs141;
+            } else {
+              vErrors = null;
+            }
+          }
+        }
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate493.errors = vErrors;
+  validate504.errors = vErrors;
   return errors === 0;
 }
-var schema835 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "revision": { "$ref": "#/$defs/RangeNumber" }, "creationDate": { "$ref": "#/$defs/RangeDate" }, "planYear": { "$ref": "#/$defs/RangeNumber" }, "validFrom": { "$ref": "#/$defs/RangeDate" }, "validTo": { "$ref": "#/$defs/RangeDate" }, "birthCost": { "$ref": "#/$defs/RangeNumber" }, "diabetesCost": { "$ref": "#/$defs/RangeNumber" }, "fractureCost": { "$ref": "#/$defs/RangeNumber" }, "deductible": { "$ref": "#/$defs/RangeNumber" }, "copay": { "$ref": "#/$defs/RangeNumber" }, "familyDeductible": { "$ref": "#/$defs/RangeNumber" }, "drugDeductible": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/RangeNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/RangeNumber" }, "coinsurance": { "$ref": "#/$defs/RangeNumber" } } };
-function validate515(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema846 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "revision": { "$ref": "#/$defs/RangeNumber" }, "creationDate": { "$ref": "#/$defs/RangeDate" }, "planYear": { "$ref": "#/$defs/RangeNumber" }, "validFrom": { "$ref": "#/$defs/RangeDate" }, "validTo": { "$ref": "#/$defs/RangeDate" }, "birthCost": { "$ref": "#/$defs/RangeNumber" }, "diabetesCost": { "$ref": "#/$defs/RangeNumber" }, "fractureCost": { "$ref": "#/$defs/RangeNumber" }, "deductible": { "$ref": "#/$defs/RangeNumber" }, "copay": { "$ref": "#/$defs/RangeNumber" }, "familyDeductible": { "$ref": "#/$defs/RangeNumber" }, "drugDeductible": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/RangeNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/RangeNumber" }, "coinsurance": { "$ref": "#/$defs/RangeNumber" } } };
+function validate528(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -18979,10 +19438,10 @@ function validate515(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate515.errors = vErrors;
+  validate528.errors = vErrors;
   return errors === 0;
 }
-function validate517(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate530(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19266,10 +19725,10 @@ function validate517(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate517.errors = vErrors;
+  validate530.errors = vErrors;
   return errors === 0;
 }
-function validate514(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate527(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19280,132 +19739,132 @@ function validate514(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema835.properties, key0)) {
+      if (!func3.call(schema846.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["revision", "creationDate", "planYear", "validFrom", "validTo", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate515(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate517(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate517.errors : append(vErrors, validate517.errors);
+      if (!validate530(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate530.errors : append(vErrors, validate530.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate515(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate517(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate517.errors : append(vErrors, validate517.errors);
+      if (!validate530(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate530.errors : append(vErrors, validate530.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate517(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate517.errors : append(vErrors, validate517.errors);
+      if (!validate530(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate530.errors : append(vErrors, validate530.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate515(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate515(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate515(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate515(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate515(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate515(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate515(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate515(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate515(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate515(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate515(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate515(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate515(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate515(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
+      if (!validate528(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate514.errors = vErrors;
+  validate527.errors = vErrors;
   return errors === 0;
 }
-var schema845 = { "type": "string", "enum": ["planId", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate537(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema856 = { "type": "string", "enum": ["planId", "relation", "revision", "attributes", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate550(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19419,11 +19878,58 @@ function validate537(data, { instancePath = "", parentData, parentDataProperty, 
     }
     if (data.field !== undefined && func3.call(data, "field")) {
       let data0 = data.field;
+      const _errs3 = errors;
+      let valid1 = false;
+      const _mark0 = errors;
+      const _errs4 = errors;
       if (typeof data0 !== "string") {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
-      if (!(data0 === "planId" || data0 === "relation" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema845.enum }, message: "must be equal to one of the allowed values" });
+      if (!(data0 === "planId" || data0 === "relation" || data0 === "revision" || data0 === "attributes" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema856.enum }, message: "must be equal to one of the allowed values" });
+      }
+      var _valid0 = _errs4 === errors;
+      valid1 = valid1 || _valid0;
+      const _mark1 = errors;
+      const _errs7 = errors;
+      if (typeof data0 === "string") {
+        if (data0.length > 75 && func0(data0) > 75) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "maxLength", params: { limit: 75 }, message: "must NOT have more than 75 characters" });
+        }
+        if (!pattern199.test(data0)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "pattern", params: { pattern: "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$" }, message: 'must match pattern "' + "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+      var _valid1 = _errs7 === errors;
+      valid1 = valid1 || _valid1;
+      const _mark2 = errors;
+      if (!valid1) {
+        const _chosen0 = func91(data0, instancePath + "/field", vErrors, [_mark0, _mark1, _mark2]);
+        errors = _errs3;
+        if (vErrors !== null) {
+          if (_errs3) {
+            vErrors.length = _errs3;
+          } else {
+            vErrors = null;
+          }
+        }
+        if (_chosen0 === undefined) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "anyOf", params: { titles: ["a field", "attributes.NAME"] }, message: "must be one of several forms" });
+        } else {
+          vErrors = vErrors === null ? _chosen0 : append(vErrors, _chosen0);
+          errors = vErrors.length;
+        }
+      } else {
+        errors = _errs3;
+        if (vErrors !== null) {
+          if (_errs3) {
+            vErrors.length = _errs3;
+          } else {
+            vErrors = null;
+          }
+        }
       }
     }
     if (data.boost !== undefined && func3.call(data, "boost")) {
@@ -19442,11 +19948,11 @@ function validate537(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate537.errors = vErrors;
+  validate550.errors = vErrors;
   return errors === 0;
 }
-var schema847 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "planId": { "$ref": "#/$defs/TermText" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
-function validate539(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema859 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "$ref": "#/$defs/TermText" } }, "properties": { "planId": { "$ref": "#/$defs/TermText" }, "attributes": { "$ref": "#/$defs/TermText" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
+function validate552(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19457,95 +19963,660 @@ function validate539(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema847.properties, key0)) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planId", "_org", "objectId", "objectType", "planType", "planName.keyword", "issuer", "state", "market", "metalLevel", "name.keyword", "code", "deductibleApplies"] }, message: "must NOT have additional properties" });
+      if (!(func3.call(schema859.properties, key0) || pattern199.test(key0))) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planId", "attributes", "_org", "objectId", "objectType", "planType", "planName.keyword", "issuer", "state", "market", "metalLevel", "name.keyword", "code", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate442(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.attributes !== undefined && func3.call(data, "attributes")) {
+      if (!validate449(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate442(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate442(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate442(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate442(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate442(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate442(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate442(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate442(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate442(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate442(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate442(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate442(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
+      if (!validate449(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
         errors = vErrors.length;
+      }
+    }
+    for (const key1 of Object.keys(data)) {
+      if (pattern199.test(key1)) {
+        if (!validate449(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+          errors = vErrors.length;
+        }
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate539.errors = vErrors;
+  validate552.errors = vErrors;
   return errors === 0;
 }
-function validate554(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema860 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "$ref": "#/$defs/WildcardText" } }, "properties": { "planId": { "$ref": "#/$defs/WildcardText" }, "attributes": { "$ref": "#/$defs/WildcardText" }, "_org": { "$ref": "#/$defs/WildcardText" }, "objectId": { "$ref": "#/$defs/WildcardText" }, "objectType": { "$ref": "#/$defs/WildcardText" }, "planType": { "$ref": "#/$defs/WildcardText" }, "planName": { "$ref": "#/$defs/WildcardText" }, "planName.keyword": { "$ref": "#/$defs/WildcardText" }, "issuer": { "$ref": "#/$defs/WildcardText" }, "state": { "$ref": "#/$defs/WildcardText" }, "market": { "$ref": "#/$defs/WildcardText" }, "metalLevel": { "$ref": "#/$defs/WildcardText" }, "name": { "$ref": "#/$defs/WildcardText" }, "name.keyword": { "$ref": "#/$defs/WildcardText" }, "code": { "$ref": "#/$defs/WildcardText" }, "deductibleApplies": { "$ref": "#/$defs/WildcardText" } } };
+function validate571(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.value === undefined || !func3.call(data, "value")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "value" || key0 === "case_insensitive" || key0 === "boost")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["value", "case_insensitive", "boost"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.value !== undefined && func3.call(data, "value")) {
+      let data0 = data.value;
+      if (typeof data0 === "string") {
+        if (data0.length > 1000 && func0(data0) > 1000) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "maxLength", params: { limit: 1000 }, message: "must NOT have more than 1000 characters" });
+        }
+        if (data0.length < 2 && func0(data0) < 1) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+        }
+        if (!pattern28.test(data0)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.case_insensitive !== undefined && func3.call(data, "case_insensitive")) {
+      if (typeof data.case_insensitive !== "boolean") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/case_insensitive", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
+      }
+    }
+    if (data.boost !== undefined && func3.call(data, "boost")) {
+      let data2 = data.boost;
+      if (typeof data2 == "number" && isFinite(data2)) {
+        if (data2 > 1000 || isNaN(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/boost", keyword: "maximum", params: { comparison: "<=", limit: 1000 }, message: "must be <= 1000" });
+        }
+        if (data2 <= 0 || isNaN(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/boost", keyword: "exclusiveMinimum", params: { comparison: ">", limit: 0 }, message: "must be > 0" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/boost", keyword: "type", params: { type: "number" }, message: "must be number" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate571.errors = vErrors;
+  return errors === 0;
+}
+function validate570(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const _errs0 = errors;
+  let valid0 = false;
+  const _mark0 = errors;
+  const _errs1 = errors;
+  if (typeof data === "string") {
+    if (data.length > 1000 && func0(data) > 1000) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "maxLength", params: { limit: 1000 }, message: "must NOT have more than 1000 characters" });
+    }
+    if (data.length < 2 && func0(data) < 1) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+    }
+    if (!pattern28.test(data)) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
+  }
+  var _valid0 = _errs1 === errors;
+  valid0 = valid0 || _valid0;
+  const _mark1 = errors;
+  const _errs4 = errors;
+  if (!validate571(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate571.errors : append(vErrors, validate571.errors);
+    errors = vErrors.length;
+  }
+  var _valid1 = _errs4 === errors;
+  valid0 = valid0 || _valid1;
+  const _mark2 = errors;
+  if (!valid0) {
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    errors = _errs0;
+    if (vErrors !== null) {
+      if (_errs0) {
+        vErrors.length = _errs0;
+      } else {
+        vErrors = null;
+      }
+    }
+    if (_chosen0 === undefined) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "anyOf", params: { titles: ["a string", "an object with value"] }, message: "must be one of several forms" });
+    } else {
+      vErrors = vErrors === null ? _chosen0 : append(vErrors, _chosen0);
+      errors = vErrors.length;
+    }
+  } else {
+    errors = _errs0;
+    if (vErrors !== null) {
+      if (_errs0) {
+        vErrors.length = _errs0;
+      } else {
+        vErrors = null;
+      }
+    }
+  }
+  validate570.errors = vErrors;
+  return errors === 0;
+}
+function validate569(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (Object.keys(data).length > 1) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "maxProperties", params: { limit: 1 }, message: "must NOT have more than 1 properties" });
+    }
+    if (Object.keys(data).length < 1) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(func3.call(schema860.properties, key0) || pattern199.test(key0))) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planId", "attributes", "_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.planId !== undefined && func3.call(data, "planId")) {
+      if (!validate570(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.attributes !== undefined && func3.call(data, "attributes")) {
+      if (!validate570(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data._org !== undefined && func3.call(data, "_org")) {
+      if (!validate570(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.objectId !== undefined && func3.call(data, "objectId")) {
+      if (!validate570(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.objectType !== undefined && func3.call(data, "objectType")) {
+      if (!validate570(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.planType !== undefined && func3.call(data, "planType")) {
+      if (!validate570(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.planName !== undefined && func3.call(data, "planName")) {
+      if (!validate570(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
+      if (!validate570(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.issuer !== undefined && func3.call(data, "issuer")) {
+      if (!validate570(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.state !== undefined && func3.call(data, "state")) {
+      if (!validate570(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.market !== undefined && func3.call(data, "market")) {
+      if (!validate570(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
+      if (!validate570(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.name !== undefined && func3.call(data, "name")) {
+      if (!validate570(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
+      if (!validate570(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.code !== undefined && func3.call(data, "code")) {
+      if (!validate570(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
+      if (!validate570(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+        errors = vErrors.length;
+      }
+    }
+    for (const key1 of Object.keys(data)) {
+      if (pattern199.test(key1)) {
+        if (!validate570(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+          errors = vErrors.length;
+        }
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate569.errors = vErrors;
+  return errors === 0;
+}
+var schema866 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "$ref": "#/$defs/FuzzyText" } }, "properties": { "planId": { "$ref": "#/$defs/FuzzyText" }, "attributes": { "$ref": "#/$defs/FuzzyText" }, "_org": { "$ref": "#/$defs/FuzzyText" }, "objectId": { "$ref": "#/$defs/FuzzyText" }, "objectType": { "$ref": "#/$defs/FuzzyText" }, "planType": { "$ref": "#/$defs/FuzzyText" }, "planName": { "$ref": "#/$defs/FuzzyText" }, "planName.keyword": { "$ref": "#/$defs/FuzzyText" }, "issuer": { "$ref": "#/$defs/FuzzyText" }, "state": { "$ref": "#/$defs/FuzzyText" }, "market": { "$ref": "#/$defs/FuzzyText" }, "metalLevel": { "$ref": "#/$defs/FuzzyText" }, "name": { "$ref": "#/$defs/FuzzyText" }, "name.keyword": { "$ref": "#/$defs/FuzzyText" }, "code": { "$ref": "#/$defs/FuzzyText" }, "deductibleApplies": { "$ref": "#/$defs/FuzzyText" } } };
+function validate593(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.value === undefined || !func3.call(data, "value")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "value" || key0 === "fuzziness" || key0 === "prefix_length" || key0 === "transpositions" || key0 === "boost")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["value", "fuzziness", "prefix_length", "transpositions", "boost"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.value !== undefined && func3.call(data, "value")) {
+      let data0 = data.value;
+      if (typeof data0 === "string") {
+        if (data0.length > 1000 && func0(data0) > 1000) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "maxLength", params: { limit: 1000 }, message: "must NOT have more than 1000 characters" });
+        }
+        if (data0.length < 2 && func0(data0) < 1) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+        }
+        if (!pattern28.test(data0)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.fuzziness !== undefined && func3.call(data, "fuzziness")) {
+      let data1 = data.fuzziness;
+      const _errs7 = errors;
+      let valid3 = false;
+      const _mark0 = errors;
+      const _errs8 = errors;
+      if (!(typeof data1 == "number" && (!(data1 % 1) && !isNaN(data1)) && isFinite(data1))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data1 == "number" && isFinite(data1)) {
+        if (data1 > 2 || isNaN(data1)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "maximum", params: { comparison: "<=", limit: 2 }, message: "must be <= 2" });
+        }
+        if (data1 < 0 || isNaN(data1)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+      var _valid0 = _errs8 === errors;
+      valid3 = valid3 || _valid0;
+      const _mark1 = errors;
+      const _errs10 = errors;
+      if (typeof data1 === "string") {
+        if (data1.length > 4 && func0(data1) > 4) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "maxLength", params: { limit: 4 }, message: "must NOT have more than 4 characters" });
+        }
+        if (!pattern202.test(data1)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "pattern", params: { pattern: "^(AUTO|auto|[012])$" }, message: 'must match pattern "' + "^(AUTO|auto|[012])$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+      var _valid1 = _errs10 === errors;
+      valid3 = valid3 || _valid1;
+      const _mark2 = errors;
+      if (!valid3) {
+        const _chosen0 = func91(data1, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
+        errors = _errs7;
+        if (vErrors !== null) {
+          if (_errs7) {
+            vErrors.length = _errs7;
+          } else {
+            vErrors = null;
+          }
+        }
+        if (_chosen0 === undefined) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "anyOf", params: { titles: ["an integer from 0 to 2", "AUTO"] }, message: "must be one of several forms" });
+        } else {
+          vErrors = vErrors === null ? _chosen0 : append(vErrors, _chosen0);
+          errors = vErrors.length;
+        }
+      } else {
+        errors = _errs7;
+        if (vErrors !== null) {
+          if (_errs7) {
+            vErrors.length = _errs7;
+          } else {
+            vErrors = null;
+          }
+        }
+      }
+    }
+    if (data.prefix_length !== undefined && func3.call(data, "prefix_length")) {
+      let data2 = data.prefix_length;
+      if (!(typeof data2 == "number" && (!(data2 % 1) && !isNaN(data2)) && isFinite(data2))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/prefix_length", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data2 == "number" && isFinite(data2)) {
+        if (data2 > 64 || isNaN(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/prefix_length", keyword: "maximum", params: { comparison: "<=", limit: 64 }, message: "must be <= 64" });
+        }
+        if (data2 < 0 || isNaN(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/prefix_length", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+    }
+    if (data.transpositions !== undefined && func3.call(data, "transpositions")) {
+      if (typeof data.transpositions !== "boolean") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/transpositions", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
+      }
+    }
+    if (data.boost !== undefined && func3.call(data, "boost")) {
+      let data4 = data.boost;
+      if (typeof data4 == "number" && isFinite(data4)) {
+        if (data4 > 1000 || isNaN(data4)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/boost", keyword: "maximum", params: { comparison: "<=", limit: 1000 }, message: "must be <= 1000" });
+        }
+        if (data4 <= 0 || isNaN(data4)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/boost", keyword: "exclusiveMinimum", params: { comparison: ">", limit: 0 }, message: "must be > 0" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/boost", keyword: "type", params: { type: "number" }, message: "must be number" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate593.errors = vErrors;
+  return errors === 0;
+}
+function validate592(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const _errs0 = errors;
+  let valid0 = false;
+  const _mark0 = errors;
+  const _errs1 = errors;
+  if (typeof data === "string") {
+    if (data.length > 1000 && func0(data) > 1000) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "maxLength", params: { limit: 1000 }, message: "must NOT have more than 1000 characters" });
+    }
+    if (data.length < 2 && func0(data) < 1) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+    }
+    if (!pattern28.test(data)) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
+  }
+  var _valid0 = _errs1 === errors;
+  valid0 = valid0 || _valid0;
+  const _mark1 = errors;
+  const _errs4 = errors;
+  if (!validate593(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate593.errors : append(vErrors, validate593.errors);
+    errors = vErrors.length;
+  }
+  var _valid1 = _errs4 === errors;
+  valid0 = valid0 || _valid1;
+  const _mark2 = errors;
+  if (!valid0) {
+    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    errors = _errs0;
+    if (vErrors !== null) {
+      if (_errs0) {
+        vErrors.length = _errs0;
+      } else {
+        vErrors = null;
+      }
+    }
+    if (_chosen0 === undefined) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "anyOf", params: { titles: ["a string", "an object with value"] }, message: "must be one of several forms" });
+    } else {
+      vErrors = vErrors === null ? _chosen0 : append(vErrors, _chosen0);
+      errors = vErrors.length;
+    }
+  } else {
+    errors = _errs0;
+    if (vErrors !== null) {
+      if (_errs0) {
+        vErrors.length = _errs0;
+      } else {
+        vErrors = null;
+      }
+    }
+  }
+  validate592.errors = vErrors;
+  return errors === 0;
+}
+function validate591(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (Object.keys(data).length > 1) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "maxProperties", params: { limit: 1 }, message: "must NOT have more than 1 properties" });
+    }
+    if (Object.keys(data).length < 1) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(func3.call(schema866.properties, key0) || pattern199.test(key0))) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planId", "attributes", "_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.planId !== undefined && func3.call(data, "planId")) {
+      if (!validate592(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.attributes !== undefined && func3.call(data, "attributes")) {
+      if (!validate592(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data._org !== undefined && func3.call(data, "_org")) {
+      if (!validate592(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.objectId !== undefined && func3.call(data, "objectId")) {
+      if (!validate592(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.objectType !== undefined && func3.call(data, "objectType")) {
+      if (!validate592(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.planType !== undefined && func3.call(data, "planType")) {
+      if (!validate592(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.planName !== undefined && func3.call(data, "planName")) {
+      if (!validate592(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
+      if (!validate592(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.issuer !== undefined && func3.call(data, "issuer")) {
+      if (!validate592(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.state !== undefined && func3.call(data, "state")) {
+      if (!validate592(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.market !== undefined && func3.call(data, "market")) {
+      if (!validate592(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
+      if (!validate592(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.name !== undefined && func3.call(data, "name")) {
+      if (!validate592(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
+      if (!validate592(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.code !== undefined && func3.call(data, "code")) {
+      if (!validate592(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
+      if (!validate592(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+        errors = vErrors.length;
+      }
+    }
+    for (const key1 of Object.keys(data)) {
+      if (pattern199.test(key1)) {
+        if (!validate592(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+          errors = vErrors.length;
+        }
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate591.errors = vErrors;
+  return errors === 0;
+}
+function validate613(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19558,8 +20629,8 @@ function validate554(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.values !== undefined && func3.call(data, "values")) {
-      if (!validate494(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate505(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
         errors = vErrors.length;
       }
     }
@@ -19579,11 +20650,11 @@ function validate554(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate554.errors = vErrors;
+  validate613.errors = vErrors;
   return errors === 0;
 }
-var wrapper0 = { validate: validate379 };
-function validate558(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var wrapper0 = { validate: validate382 };
+function validate617(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -19668,10 +20739,10 @@ function validate558(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate558.errors = vErrors;
+  validate617.errors = vErrors;
   return errors === 0;
 }
-function validate557(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate616(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19681,26 +20752,26 @@ function validate557(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.must !== undefined && func3.call(data, "must")) {
-      if (!validate558(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate558.errors : append(vErrors, validate558.errors);
+      if (!validate617(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate617.errors : append(vErrors, validate617.errors);
         errors = vErrors.length;
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate558(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate558.errors : append(vErrors, validate558.errors);
+      if (!validate617(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate617.errors : append(vErrors, validate617.errors);
         errors = vErrors.length;
       }
     }
     if (data.should !== undefined && func3.call(data, "should")) {
-      if (!validate558(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate558.errors : append(vErrors, validate558.errors);
+      if (!validate617(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate617.errors : append(vErrors, validate617.errors);
         errors = vErrors.length;
       }
     }
     if (data.must_not !== undefined && func3.call(data, "must_not")) {
-      if (!validate558(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate558.errors : append(vErrors, validate558.errors);
+      if (!validate617(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate617.errors : append(vErrors, validate617.errors);
         errors = vErrors.length;
       }
     }
@@ -19734,16 +20805,16 @@ function validate557(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate557.errors = vErrors;
+  validate616.errors = vErrors;
   return errors === 0;
 }
-var schema853 = { "type": "object", "additionalProperties": false, "required": ["type", "query"], "properties": { "type": { "$ref": "#/$defs/ChildRelation" }, "query": { "$ref": "#/$defs/SearchQuery" }, "score_mode": { "type": "string", "enum": ["none", "avg", "sum", "max", "min"] }, "min_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "max_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "inner_hits": { "$ref": "#/$defs/SearchInnerHits" }, "boost": { "$ref": "#/$defs/Boost" } } };
-var schema854 = { "type": "string", "enum": ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-var schema858 = { "type": "string", "enum": ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-var schema859 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_score": { "$ref": "#/$defs/SortOrder" }, "planId": { "$ref": "#/$defs/SortOrder" }, "revision": { "$ref": "#/$defs/SortOrder" }, "_org": { "$ref": "#/$defs/SortOrder" }, "objectId": { "$ref": "#/$defs/SortOrder" }, "objectType": { "$ref": "#/$defs/SortOrder" }, "planType": { "$ref": "#/$defs/SortOrder" }, "creationDate": { "$ref": "#/$defs/SortOrder" }, "planName.keyword": { "$ref": "#/$defs/SortOrder" }, "issuer": { "$ref": "#/$defs/SortOrder" }, "planYear": { "$ref": "#/$defs/SortOrder" }, "validFrom": { "$ref": "#/$defs/SortOrder" }, "validTo": { "$ref": "#/$defs/SortOrder" }, "state": { "$ref": "#/$defs/SortOrder" }, "market": { "$ref": "#/$defs/SortOrder" }, "metalLevel": { "$ref": "#/$defs/SortOrder" }, "birthCost": { "$ref": "#/$defs/SortOrder" }, "diabetesCost": { "$ref": "#/$defs/SortOrder" }, "fractureCost": { "$ref": "#/$defs/SortOrder" }, "deductible": { "$ref": "#/$defs/SortOrder" }, "copay": { "$ref": "#/$defs/SortOrder" }, "familyDeductible": { "$ref": "#/$defs/SortOrder" }, "drugDeductible": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductible": { "$ref": "#/$defs/SortOrder" }, "outOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/SortOrder" }, "name.keyword": { "$ref": "#/$defs/SortOrder" }, "code": { "$ref": "#/$defs/SortOrder" }, "covered": { "$ref": "#/$defs/SortOrder" }, "coinsurance": { "$ref": "#/$defs/SortOrder" }, "deductibleApplies": { "$ref": "#/$defs/SortOrder" } } };
-var schema860 = { "anyOf": [{ "title": "asc or desc", "type": "string", "enum": ["asc", "desc"] }, { "title": "an object with order", "$ref": "#/$defs/SortOrderOptions" }] };
-var schema861 = { "type": "object", "additionalProperties": false, "required": ["order"], "properties": { "order": { "type": "string", "enum": ["asc", "desc"] }, "missing": { "type": "string", "enum": ["_first", "_last"] } } };
-function validate568(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema879 = { "type": "object", "additionalProperties": false, "required": ["type", "query"], "properties": { "type": { "$ref": "#/$defs/ChildRelation" }, "query": { "$ref": "#/$defs/SearchQuery" }, "score_mode": { "type": "string", "enum": ["none", "avg", "sum", "max", "min"] }, "min_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "max_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "inner_hits": { "$ref": "#/$defs/SearchInnerHits" }, "boost": { "$ref": "#/$defs/Boost" } } };
+var schema880 = { "type": "string", "enum": ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+var schema884 = { "type": "string", "enum": ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema885 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_score": { "$ref": "#/$defs/SortOrder" }, "planId": { "$ref": "#/$defs/SortOrder" }, "revision": { "$ref": "#/$defs/SortOrder" }, "_org": { "$ref": "#/$defs/SortOrder" }, "objectId": { "$ref": "#/$defs/SortOrder" }, "objectType": { "$ref": "#/$defs/SortOrder" }, "planType": { "$ref": "#/$defs/SortOrder" }, "creationDate": { "$ref": "#/$defs/SortOrder" }, "planName.keyword": { "$ref": "#/$defs/SortOrder" }, "issuer": { "$ref": "#/$defs/SortOrder" }, "planYear": { "$ref": "#/$defs/SortOrder" }, "validFrom": { "$ref": "#/$defs/SortOrder" }, "validTo": { "$ref": "#/$defs/SortOrder" }, "state": { "$ref": "#/$defs/SortOrder" }, "market": { "$ref": "#/$defs/SortOrder" }, "metalLevel": { "$ref": "#/$defs/SortOrder" }, "birthCost": { "$ref": "#/$defs/SortOrder" }, "diabetesCost": { "$ref": "#/$defs/SortOrder" }, "fractureCost": { "$ref": "#/$defs/SortOrder" }, "deductible": { "$ref": "#/$defs/SortOrder" }, "copay": { "$ref": "#/$defs/SortOrder" }, "familyDeductible": { "$ref": "#/$defs/SortOrder" }, "drugDeductible": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductible": { "$ref": "#/$defs/SortOrder" }, "outOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/SortOrder" }, "name.keyword": { "$ref": "#/$defs/SortOrder" }, "code": { "$ref": "#/$defs/SortOrder" }, "covered": { "$ref": "#/$defs/SortOrder" }, "coinsurance": { "$ref": "#/$defs/SortOrder" }, "deductibleApplies": { "$ref": "#/$defs/SortOrder" } } };
+var schema886 = { "anyOf": [{ "title": "asc or desc", "type": "string", "enum": ["asc", "desc"] }, { "title": "an object with order", "$ref": "#/$defs/SortOrderOptions" }] };
+var schema887 = { "type": "object", "additionalProperties": false, "required": ["order"], "properties": { "order": { "type": "string", "enum": ["asc", "desc"] }, "missing": { "type": "string", "enum": ["_first", "_last"] } } };
+function validate627(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -19754,7 +20825,7 @@ function validate568(data, { instancePath = "", parentData, parentDataProperty, 
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "asc" || data === "desc")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema860.anyOf[0].enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema886.anyOf[0].enum }, message: "must be equal to one of the allowed values" });
   }
   var _valid0 = _errs1 === errors;
   valid0 = valid0 || _valid0;
@@ -19775,7 +20846,7 @@ function validate568(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/order", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "asc" || data0 === "desc")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/order", keyword: "enum", params: { allowedValues: schema861.properties.order.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/order", keyword: "enum", params: { allowedValues: schema887.properties.order.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.missing !== undefined && func3.call(data, "missing")) {
@@ -19784,7 +20855,7 @@ function validate568(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "_first" || data1 === "_last")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "enum", params: { allowedValues: schema861.properties.missing.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "enum", params: { allowedValues: schema887.properties.missing.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
@@ -19819,10 +20890,10 @@ function validate568(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate568.errors = vErrors;
+  validate627.errors = vErrors;
   return errors === 0;
 }
-function validate567(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate626(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19833,221 +20904,221 @@ function validate567(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema859.properties, key0)) {
+      if (!func3.call(schema885.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data._score !== undefined && func3.call(data, "_score")) {
-      if (!validate568(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate568(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate568(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate568(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate568(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate568(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate568(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate568(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate568(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate568(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate568(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate568(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate568(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate568(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate568(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate568(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate568(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate568(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate568(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate568(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate568(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate568(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate568(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate568(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate568(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate568(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate568(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate568(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate568(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate568(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate568(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate568(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate568(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate568(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate568.errors : append(vErrors, validate568.errors);
+      if (!validate627(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate567.errors = vErrors;
+  validate626.errors = vErrors;
   return errors === 0;
 }
-function validate566(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate625(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -20081,14 +21152,14 @@ function validate566(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "_score" || data0 === "planId" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema858.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema884.enum }, message: "must be equal to one of the allowed values" });
         }
         var _valid1 = _errs6 === errors;
         valid3 = valid3 || _valid1;
         const _mark1 = errors;
         const _errs9 = errors;
-        if (!validate567(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate567.errors : append(vErrors, validate567.errors);
+        if (!validate626(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate626.errors : append(vErrors, validate626.errors);
           errors = vErrors.length;
         }
         var _valid2 = _errs9 === errors;
@@ -20135,11 +21206,11 @@ function validate566(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate566.errors = vErrors;
+  validate625.errors = vErrors;
   return errors === 0;
 }
-var schema862 = { "type": "object", "additionalProperties": false, "required": ["fields"], "properties": { "fields": { "$ref": "#/$defs/HighlightFields" }, "pre_tags": { "$ref": "#/$defs/HighlightTags" }, "post_tags": { "$ref": "#/$defs/HighlightTags" }, "encoder": { "type": "string", "enum": ["default", "html"] } } };
-function validate606(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema888 = { "type": "object", "additionalProperties": false, "required": ["fields"], "properties": { "fields": { "$ref": "#/$defs/HighlightFields" }, "pre_tags": { "$ref": "#/$defs/HighlightTags" }, "post_tags": { "$ref": "#/$defs/HighlightTags" }, "encoder": { "type": "string", "enum": ["default", "html"] } } };
+function validate665(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20234,10 +21305,10 @@ function validate606(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate606.errors = vErrors;
+  validate665.errors = vErrors;
   return errors === 0;
 }
-function validate605(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate664(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20250,8 +21321,8 @@ function validate605(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.fields !== undefined && func3.call(data, "fields")) {
-      if (!validate606(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate606.errors : append(vErrors, validate606.errors);
+      if (!validate665(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate665.errors : append(vErrors, validate665.errors);
         errors = vErrors.length;
       }
     }
@@ -20375,17 +21446,17 @@ function validate605(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/encoder", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data5 === "default" || data5 === "html")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/encoder", keyword: "enum", params: { allowedValues: schema862.properties.encoder.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/encoder", keyword: "enum", params: { allowedValues: schema888.properties.encoder.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate605.errors = vErrors;
+  validate664.errors = vErrors;
   return errors === 0;
 }
-var schema869 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate611(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema895 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate670(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -20415,7 +21486,7 @@ function validate611(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema869.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema895.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -20432,10 +21503,10 @@ function validate611(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate611.errors = vErrors;
+  validate670.errors = vErrors;
   return errors === 0;
 }
-function validate610(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate669(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20445,24 +21516,24 @@ function validate610(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.includes !== undefined && func3.call(data, "includes")) {
-      if (!validate611(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate611.errors : append(vErrors, validate611.errors);
+      if (!validate670(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate670.errors : append(vErrors, validate670.errors);
         errors = vErrors.length;
       }
     }
     if (data.excludes !== undefined && func3.call(data, "excludes")) {
-      if (!validate611(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate611.errors : append(vErrors, validate611.errors);
+      if (!validate670(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate670.errors : append(vErrors, validate670.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate610.errors = vErrors;
+  validate669.errors = vErrors;
   return errors === 0;
 }
-function validate609(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate668(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -20480,7 +21551,7 @@ function validate609(data, { instancePath = "", parentData, parentDataProperty, 
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "_org" || data === "objectId" || data === "objectType" || data === "planType" || data === "creationDate" || data === "planName" || data === "issuer" || data === "planYear" || data === "validFrom" || data === "validTo" || data === "state" || data === "market" || data === "metalLevel" || data === "birthCost" || data === "diabetesCost" || data === "fractureCost" || data === "deductible" || data === "copay" || data === "familyDeductible" || data === "drugDeductible" || data === "familyDrugDeductible" || data === "outOfPocketLimit" || data === "familyOutOfPocketLimit" || data === "familyDeductiblePerPerson" || data === "familyDrugDeductiblePerPerson" || data === "familyOutOfPocketLimitPerPerson" || data === "name" || data === "code" || data === "covered" || data === "coinsurance" || data === "deductibleApplies")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema869.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema895.enum }, message: "must be equal to one of the allowed values" });
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
@@ -20513,7 +21584,7 @@ function validate609(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema869.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema895.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -20534,8 +21605,8 @@ function validate609(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid2;
   const _mark3 = errors;
   const _errs14 = errors;
-  if (!validate610(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate610.errors : append(vErrors, validate610.errors);
+  if (!validate669(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate669.errors : append(vErrors, validate669.errors);
     errors = vErrors.length;
   }
   var _valid4 = _errs14 === errors;
@@ -20567,10 +21638,10 @@ function validate609(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate609.errors = vErrors;
+  validate668.errors = vErrors;
   return errors === 0;
 }
-function validate565(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate624(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20610,30 +21681,30 @@ function validate565(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate566(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate566.errors : append(vErrors, validate566.errors);
+      if (!validate625(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate625.errors : append(vErrors, validate625.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate605(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate605.errors : append(vErrors, validate605.errors);
+      if (!validate664(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate664.errors : append(vErrors, validate664.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate609(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate609.errors : append(vErrors, validate609.errors);
+      if (!validate668(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate668.errors : append(vErrors, validate668.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate565.errors = vErrors;
+  validate624.errors = vErrors;
   return errors === 0;
 }
-function validate564(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate623(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20654,7 +21725,7 @@ function validate564(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema854.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema880.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
@@ -20669,7 +21740,7 @@ function validate564(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/score_mode", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data2 === "none" || data2 === "avg" || data2 === "sum" || data2 === "max" || data2 === "min")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score_mode", keyword: "enum", params: { allowedValues: schema853.properties.score_mode.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score_mode", keyword: "enum", params: { allowedValues: schema879.properties.score_mode.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.min_children !== undefined && func3.call(data, "min_children")) {
@@ -20701,8 +21772,8 @@ function validate564(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate565(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate565.errors : append(vErrors, validate565.errors);
+      if (!validate624(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate624.errors : append(vErrors, validate624.errors);
         errors = vErrors.length;
       }
     }
@@ -20722,11 +21793,11 @@ function validate564(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate564.errors = vErrors;
+  validate623.errors = vErrors;
   return errors === 0;
 }
-var schema876 = { "type": "string", "enum": ["plan", "linkedPlanService", "linkedPlanServices"] };
-function validate618(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema902 = { "type": "string", "enum": ["plan", "linkedPlanService", "linkedPlanServices"] };
+function validate677(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20747,7 +21818,7 @@ function validate618(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/parent_type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "plan" || data0 === "linkedPlanService" || data0 === "linkedPlanServices")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/parent_type", keyword: "enum", params: { allowedValues: schema876.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/parent_type", keyword: "enum", params: { allowedValues: schema902.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
@@ -20762,8 +21833,8 @@ function validate618(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate565(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate565.errors : append(vErrors, validate565.errors);
+      if (!validate624(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate624.errors : append(vErrors, validate624.errors);
         errors = vErrors.length;
       }
     }
@@ -20783,10 +21854,10 @@ function validate618(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate618.errors = vErrors;
+  validate677.errors = vErrors;
   return errors === 0;
 }
-function validate621(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate680(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20807,7 +21878,7 @@ function validate621(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema854.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema880.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.id !== undefined && func3.call(data, "id")) {
@@ -20842,10 +21913,10 @@ function validate621(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate621.errors = vErrors;
+  validate680.errors = vErrors;
   return errors === 0;
 }
-function validate623(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate682(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20870,10 +21941,10 @@ function validate623(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate623.errors = vErrors;
+  validate682.errors = vErrors;
   return errors === 0;
 }
-function validate379(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate382(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20884,104 +21955,116 @@ function validate379(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema764.properties, key0)) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["match", "match_phrase", "multi_match", "term", "terms", "range", "exists", "prefix", "ids", "bool", "has_child", "has_parent", "parent_id", "match_all"] }, message: "must NOT have additional properties" });
+      if (!func3.call(schema768.properties, key0)) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["match", "match_phrase", "multi_match", "term", "terms", "range", "exists", "prefix", "wildcard", "fuzzy", "ids", "bool", "has_child", "has_parent", "parent_id", "match_all"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.match !== undefined && func3.call(data, "match")) {
-      if (!validate380(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate380.errors : append(vErrors, validate380.errors);
+      if (!validate383(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_phrase !== undefined && func3.call(data, "match_phrase")) {
-      if (!validate432(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.multi_match !== undefined && func3.call(data, "multi_match")) {
-      if (!validate439(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
+      if (!validate439(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
         vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
         errors = vErrors.length;
       }
     }
+    if (data.multi_match !== undefined && func3.call(data, "multi_match")) {
+      if (!validate446(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate446.errors : append(vErrors, validate446.errors);
+        errors = vErrors.length;
+      }
+    }
     if (data.term !== undefined && func3.call(data, "term")) {
-      if (!validate441(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate441.errors : append(vErrors, validate441.errors);
+      if (!validate448(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
         errors = vErrors.length;
       }
     }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate493(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate493.errors : append(vErrors, validate493.errors);
+      if (!validate504(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate504.errors : append(vErrors, validate504.errors);
         errors = vErrors.length;
       }
     }
     if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate514(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate514.errors : append(vErrors, validate514.errors);
+      if (!validate527(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate527.errors : append(vErrors, validate527.errors);
         errors = vErrors.length;
       }
     }
     if (data.exists !== undefined && func3.call(data, "exists")) {
-      if (!validate537(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate537.errors : append(vErrors, validate537.errors);
+      if (!validate550(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate550.errors : append(vErrors, validate550.errors);
         errors = vErrors.length;
       }
     }
     if (data.prefix !== undefined && func3.call(data, "prefix")) {
-      if (!validate539(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate539.errors : append(vErrors, validate539.errors);
+      if (!validate552(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate552.errors : append(vErrors, validate552.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.wildcard !== undefined && func3.call(data, "wildcard")) {
+      if (!validate569(data.wildcard, { instancePath: instancePath + "/wildcard", parentData: data, parentDataProperty: "wildcard", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate569.errors : append(vErrors, validate569.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.fuzzy !== undefined && func3.call(data, "fuzzy")) {
+      if (!validate591(data.fuzzy, { instancePath: instancePath + "/fuzzy", parentData: data, parentDataProperty: "fuzzy", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate591.errors : append(vErrors, validate591.errors);
         errors = vErrors.length;
       }
     }
     if (data.ids !== undefined && func3.call(data, "ids")) {
-      if (!validate554(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate554.errors : append(vErrors, validate554.errors);
+      if (!validate613(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate613.errors : append(vErrors, validate613.errors);
         errors = vErrors.length;
       }
     }
     if (data.bool !== undefined && func3.call(data, "bool")) {
-      if (!validate557(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate557.errors : append(vErrors, validate557.errors);
+      if (!validate616(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
         errors = vErrors.length;
       }
     }
     if (data.has_child !== undefined && func3.call(data, "has_child")) {
-      if (!validate564(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate564.errors : append(vErrors, validate564.errors);
+      if (!validate623(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate623.errors : append(vErrors, validate623.errors);
         errors = vErrors.length;
       }
     }
     if (data.has_parent !== undefined && func3.call(data, "has_parent")) {
-      if (!validate618(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
+      if (!validate677(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate677.errors : append(vErrors, validate677.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent_id !== undefined && func3.call(data, "parent_id")) {
-      if (!validate621(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate621.errors : append(vErrors, validate621.errors);
+      if (!validate680(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate680.errors : append(vErrors, validate680.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_all !== undefined && func3.call(data, "match_all")) {
-      if (!validate623(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate623.errors : append(vErrors, validate623.errors);
+      if (!validate682(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate682.errors : append(vErrors, validate682.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate379.errors = vErrors;
+  validate382.errors = vErrors;
   return errors === 0;
 }
-var schema886 = { "type": "object", "additionalProperties": false, "properties": { "terms": { "$ref": "#/$defs/TermsAggregation" }, "stats": { "$ref": "#/$defs/StatsAggregation" }, "percentiles": { "$ref": "#/$defs/PercentilesAggregation" }, "range": { "$ref": "#/$defs/RangeAggregation" }, "histogram": { "$ref": "#/$defs/HistogramAggregation" }, "date_histogram": { "$ref": "#/$defs/DateHistogramAggregation" }, "filter": { "$ref": "#/$defs/SearchQuery" }, "children": { "$ref": "#/$defs/JoinAggregation" }, "parent": { "$ref": "#/$defs/JoinAggregation" }, "aggs": { "$ref": "#/$defs/SearchAggregations" } } };
-var schema887 = { "type": "object", "additionalProperties": false, "required": ["field"], "properties": { "field": { "$ref": "#/$defs/GroupField" }, "size": { "type": "integer", "minimum": 1, "maximum": 100 }, "missing": { "anyOf": [{ "title": "a text", "$ref": "#/$defs/SearchText" }, { "title": "a number", "type": "number" }, { "title": "a boolean", "type": "boolean" }] }, "order": { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_count": { "type": "string", "enum": ["desc"] }, "_key": { "type": "string", "enum": ["asc", "desc"] } } } } };
-var schema888 = { "type": "string", "enum": ["planId", "relation", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate629(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema912 = { "type": "object", "additionalProperties": false, "properties": { "terms": { "$ref": "#/$defs/TermsAggregation" }, "stats": { "$ref": "#/$defs/StatsAggregation" }, "avg": { "$ref": "#/$defs/NumberAggregation" }, "min": { "$ref": "#/$defs/NumberAggregation" }, "max": { "$ref": "#/$defs/NumberAggregation" }, "sum": { "$ref": "#/$defs/NumberAggregation" }, "value_count": { "$ref": "#/$defs/CountAggregation" }, "cardinality": { "$ref": "#/$defs/CountAggregation" }, "percentiles": { "$ref": "#/$defs/PercentilesAggregation" }, "range": { "$ref": "#/$defs/RangeAggregation" }, "histogram": { "$ref": "#/$defs/HistogramAggregation" }, "date_histogram": { "$ref": "#/$defs/DateHistogramAggregation" }, "filter": { "$ref": "#/$defs/SearchQuery" }, "children": { "$ref": "#/$defs/JoinAggregation" }, "parent": { "$ref": "#/$defs/JoinAggregation" }, "aggs": { "$ref": "#/$defs/SearchAggregations" } } };
+var schema913 = { "type": "object", "additionalProperties": false, "required": ["field"], "properties": { "field": { "anyOf": [{ "title": "a field", "$ref": "#/$defs/GroupField" }, { "title": "attributes.NAME", "$ref": "#/$defs/AttributeField" }] }, "size": { "type": "integer", "minimum": 1, "maximum": 100 }, "missing": { "anyOf": [{ "title": "a text", "$ref": "#/$defs/SearchText" }, { "title": "a number", "type": "number" }, { "title": "a boolean", "type": "boolean" }] }, "order": { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_count": { "type": "string", "enum": ["desc"] }, "_key": { "type": "string", "enum": ["asc", "desc"] } } } } };
+var schema914 = { "type": "string", "enum": ["planId", "relation", "attributes", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate688(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20995,11 +22078,58 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
     }
     if (data.field !== undefined && func3.call(data, "field")) {
       let data0 = data.field;
+      const _errs3 = errors;
+      let valid1 = false;
+      const _mark0 = errors;
+      const _errs4 = errors;
       if (typeof data0 !== "string") {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
-      if (!(data0 === "planId" || data0 === "relation" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema888.enum }, message: "must be equal to one of the allowed values" });
+      if (!(data0 === "planId" || data0 === "relation" || data0 === "attributes" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema914.enum }, message: "must be equal to one of the allowed values" });
+      }
+      var _valid0 = _errs4 === errors;
+      valid1 = valid1 || _valid0;
+      const _mark1 = errors;
+      const _errs7 = errors;
+      if (typeof data0 === "string") {
+        if (data0.length > 75 && func0(data0) > 75) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "maxLength", params: { limit: 75 }, message: "must NOT have more than 75 characters" });
+        }
+        if (!pattern199.test(data0)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "pattern", params: { pattern: "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$" }, message: 'must match pattern "' + "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+      var _valid1 = _errs7 === errors;
+      valid1 = valid1 || _valid1;
+      const _mark2 = errors;
+      if (!valid1) {
+        const _chosen0 = func91(data0, instancePath + "/field", vErrors, [_mark0, _mark1, _mark2]);
+        errors = _errs3;
+        if (vErrors !== null) {
+          if (_errs3) {
+            vErrors.length = _errs3;
+          } else {
+            vErrors = null;
+          }
+        }
+        if (_chosen0 === undefined) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "anyOf", params: { titles: ["a field", "attributes.NAME"] }, message: "must be one of several forms" });
+        } else {
+          vErrors = vErrors === null ? _chosen0 : append(vErrors, _chosen0);
+          errors = vErrors.length;
+        }
+      } else {
+        errors = _errs3;
+        if (vErrors !== null) {
+          if (_errs3) {
+            vErrors.length = _errs3;
+          } else {
+            vErrors = null;
+          }
+        }
       }
     }
     if (data.size !== undefined && func3.call(data, "size")) {
@@ -21018,10 +22148,10 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
     }
     if (data.missing !== undefined && func3.call(data, "missing")) {
       let data2 = data.missing;
-      const _errs8 = errors;
-      let valid2 = false;
-      const _mark0 = errors;
-      const _errs9 = errors;
+      const _errs13 = errors;
+      let valid4 = false;
+      const _mark3 = errors;
+      const _errs14 = errors;
       if (typeof data2 === "string") {
         if (data2.length > 1000 && func0(data2) > 1000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "maxLength", params: { limit: 1000 }, message: "must NOT have more than 1000 characters" });
@@ -21035,44 +22165,44 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
       } else {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
-      var _valid0 = _errs9 === errors;
-      valid2 = valid2 || _valid0;
-      const _mark1 = errors;
-      const _errs12 = errors;
+      var _valid2 = _errs14 === errors;
+      valid4 = valid4 || _valid2;
+      const _mark4 = errors;
+      const _errs17 = errors;
       if (!(typeof data2 == "number" && isFinite(data2))) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "type", params: { type: "number" }, message: "must be number" });
       }
-      var _valid1 = _errs12 === errors;
-      valid2 = valid2 || _valid1;
-      const _mark2 = errors;
-      const _errs14 = errors;
+      var _valid3 = _errs17 === errors;
+      valid4 = valid4 || _valid3;
+      const _mark5 = errors;
+      const _errs19 = errors;
       if (typeof data2 !== "boolean") {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
       }
-      var _valid2 = _errs14 === errors;
-      valid2 = valid2 || _valid2;
-      const _mark3 = errors;
-      if (!valid2) {
-        const _chosen0 = func91(data2, instancePath + "/missing", vErrors, [_mark0, _mark1, _mark2, _mark3]);
-        errors = _errs8;
+      var _valid4 = _errs19 === errors;
+      valid4 = valid4 || _valid4;
+      const _mark6 = errors;
+      if (!valid4) {
+        const _chosen1 = func91(data2, instancePath + "/missing", vErrors, [_mark3, _mark4, _mark5, _mark6]);
+        errors = _errs13;
         if (vErrors !== null) {
-          if (_errs8) {
-            vErrors.length = _errs8;
+          if (_errs13) {
+            vErrors.length = _errs13;
           } else {
             vErrors = null;
           }
         }
-        if (_chosen0 === undefined) {
+        if (_chosen1 === undefined) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "anyOf", params: { titles: ["a text", "a number", "a boolean"] }, message: "must be one of several forms" });
         } else {
-          vErrors = vErrors === null ? _chosen0 : append(vErrors, _chosen0);
+          vErrors = vErrors === null ? _chosen1 : append(vErrors, _chosen1);
           errors = vErrors.length;
         }
       } else {
-        errors = _errs8;
+        errors = _errs13;
         if (vErrors !== null) {
-          if (_errs8) {
-            vErrors.length = _errs8;
+          if (_errs13) {
+            vErrors.length = _errs13;
           } else {
             vErrors = null;
           }
@@ -21099,7 +22229,7 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_count", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data4 === "desc")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_count", keyword: "enum", params: { allowedValues: schema887.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_count", keyword: "enum", params: { allowedValues: schema913.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data3._key !== undefined && func3.call(data3, "_key")) {
@@ -21108,7 +22238,7 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_key", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data5 === "asc" || data5 === "desc")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_key", keyword: "enum", params: { allowedValues: schema887.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_key", keyword: "enum", params: { allowedValues: schema913.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -21118,11 +22248,11 @@ function validate629(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate629.errors = vErrors;
+  validate688.errors = vErrors;
   return errors === 0;
 }
-var schema891 = { "type": "string", "enum": ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
-function validate631(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema918 = { "type": "string", "enum": ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
+function validate690(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21140,16 +22270,70 @@ function validate631(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema891.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema918.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate631.errors = vErrors;
+  validate690.errors = vErrors;
   return errors === 0;
 }
-function validate633(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate692(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.field === undefined || !func3.call(data, "field")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "field" }, message: "must have required property '" + "field" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "field")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["field"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.field !== undefined && func3.call(data, "field")) {
+      let data0 = data.field;
+      if (typeof data0 !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+      if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema918.enum }, message: "must be equal to one of the allowed values" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate692.errors = vErrors;
+  return errors === 0;
+}
+function validate697(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.field === undefined || !func3.call(data, "field")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "field" }, message: "must have required property '" + "field" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "field")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["field"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.field !== undefined && func3.call(data, "field")) {
+      let data0 = data.field;
+      if (typeof data0 !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+      if (!(data0 === "planId" || data0 === "relation" || data0 === "attributes" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema914.enum }, message: "must be equal to one of the allowed values" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate697.errors = vErrors;
+  return errors === 0;
+}
+function validate700(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21167,7 +22351,7 @@ function validate633(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema891.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema918.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.percents !== undefined && func3.call(data, "percents")) {
@@ -21227,10 +22411,10 @@ function validate633(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate633.errors = vErrors;
+  validate700.errors = vErrors;
   return errors === 0;
 }
-function validate635(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate702(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21251,7 +22435,7 @@ function validate635(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema891.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema918.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.ranges !== undefined && func3.call(data, "ranges")) {
@@ -21341,10 +22525,10 @@ function validate635(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate635.errors = vErrors;
+  validate702.errors = vErrors;
   return errors === 0;
 }
-function validate637(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate704(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21368,7 +22552,7 @@ function validate637(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema891.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema918.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.interval !== undefined && func3.call(data, "interval")) {
@@ -21428,12 +22612,12 @@ function validate637(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate637.errors = vErrors;
+  validate704.errors = vErrors;
   return errors === 0;
 }
-var schema899 = { "type": "object", "additionalProperties": false, "required": ["field", "calendar_interval", "hard_bounds"], "properties": { "field": { "$ref": "#/$defs/DateField" }, "calendar_interval": { "type": "string", "enum": ["day", "week", "month", "quarter", "year"] }, "min_doc_count": { "type": "integer", "minimum": 0, "maximum": 1e6 }, "hard_bounds": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "$ref": "#/$defs/CalendarDate" }, "max": { "$ref": "#/$defs/CalendarDate" } } } } };
-var schema900 = { "type": "string", "enum": ["creationDate", "validFrom", "validTo"] };
-function validate639(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema930 = { "type": "object", "additionalProperties": false, "required": ["field", "calendar_interval", "hard_bounds"], "properties": { "field": { "$ref": "#/$defs/DateField" }, "calendar_interval": { "type": "string", "enum": ["day", "week", "month", "quarter", "year"] }, "min_doc_count": { "type": "integer", "minimum": 0, "maximum": 1e6 }, "hard_bounds": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "$ref": "#/$defs/CalendarDate" }, "max": { "$ref": "#/$defs/CalendarDate" } } } } };
+var schema931 = { "type": "string", "enum": ["creationDate", "validFrom", "validTo"] };
+function validate706(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21457,7 +22641,7 @@ function validate639(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "creationDate" || data0 === "validFrom" || data0 === "validTo")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema900.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema931.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.calendar_interval !== undefined && func3.call(data, "calendar_interval")) {
@@ -21466,7 +22650,7 @@ function validate639(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/calendar_interval", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "day" || data1 === "week" || data1 === "month" || data1 === "quarter" || data1 === "year")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/calendar_interval", keyword: "enum", params: { allowedValues: schema899.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/calendar_interval", keyword: "enum", params: { allowedValues: schema930.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.min_doc_count !== undefined && func3.call(data, "min_doc_count")) {
@@ -21632,10 +22816,10 @@ function validate639(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate639.errors = vErrors;
+  validate706.errors = vErrors;
   return errors === 0;
 }
-function validate642(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate709(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21653,76 +22837,112 @@ function validate642(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema854.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema880.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate642.errors = vErrors;
+  validate709.errors = vErrors;
   return errors === 0;
 }
-var wrapper4 = { validate: validate627 };
-function validate628(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var wrapper4 = { validate: validate686 };
+function validate687(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema886.properties, key0)) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["terms", "stats", "percentiles", "range", "histogram", "date_histogram", "filter", "children", "parent", "aggs"] }, message: "must NOT have additional properties" });
+      if (!func3.call(schema912.properties, key0)) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["terms", "stats", "avg", "min", "max", "sum", "value_count", "cardinality", "percentiles", "range", "histogram", "date_histogram", "filter", "children", "parent", "aggs"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate629(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate629.errors : append(vErrors, validate629.errors);
+      if (!validate688(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate688.errors : append(vErrors, validate688.errors);
         errors = vErrors.length;
       }
     }
     if (data.stats !== undefined && func3.call(data, "stats")) {
-      if (!validate631(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate631.errors : append(vErrors, validate631.errors);
+      if (!validate690(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate690.errors : append(vErrors, validate690.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.avg !== undefined && func3.call(data, "avg")) {
+      if (!validate692(data.avg, { instancePath: instancePath + "/avg", parentData: data, parentDataProperty: "avg", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate692.errors : append(vErrors, validate692.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.min !== undefined && func3.call(data, "min")) {
+      if (!validate692(data.min, { instancePath: instancePath + "/min", parentData: data, parentDataProperty: "min", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate692.errors : append(vErrors, validate692.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.max !== undefined && func3.call(data, "max")) {
+      if (!validate692(data.max, { instancePath: instancePath + "/max", parentData: data, parentDataProperty: "max", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate692.errors : append(vErrors, validate692.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.sum !== undefined && func3.call(data, "sum")) {
+      if (!validate692(data.sum, { instancePath: instancePath + "/sum", parentData: data, parentDataProperty: "sum", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate692.errors : append(vErrors, validate692.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.value_count !== undefined && func3.call(data, "value_count")) {
+      if (!validate697(data.value_count, { instancePath: instancePath + "/value_count", parentData: data, parentDataProperty: "value_count", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate697.errors : append(vErrors, validate697.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.cardinality !== undefined && func3.call(data, "cardinality")) {
+      if (!validate697(data.cardinality, { instancePath: instancePath + "/cardinality", parentData: data, parentDataProperty: "cardinality", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate697.errors : append(vErrors, validate697.errors);
         errors = vErrors.length;
       }
     }
     if (data.percentiles !== undefined && func3.call(data, "percentiles")) {
-      if (!validate633(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate633.errors : append(vErrors, validate633.errors);
+      if (!validate700(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate700.errors : append(vErrors, validate700.errors);
         errors = vErrors.length;
       }
     }
     if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate635(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate635.errors : append(vErrors, validate635.errors);
+      if (!validate702(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate702.errors : append(vErrors, validate702.errors);
         errors = vErrors.length;
       }
     }
     if (data.histogram !== undefined && func3.call(data, "histogram")) {
-      if (!validate637(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate637.errors : append(vErrors, validate637.errors);
+      if (!validate704(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate704.errors : append(vErrors, validate704.errors);
         errors = vErrors.length;
       }
     }
     if (data.date_histogram !== undefined && func3.call(data, "date_histogram")) {
-      if (!validate639(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate639.errors : append(vErrors, validate639.errors);
+      if (!validate706(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate706.errors : append(vErrors, validate706.errors);
         errors = vErrors.length;
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate379(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate379.errors : append(vErrors, validate379.errors);
+      if (!validate382(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
     if (data.children !== undefined && func3.call(data, "children")) {
-      if (!validate642(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate642.errors : append(vErrors, validate642.errors);
+      if (!validate709(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate709.errors : append(vErrors, validate709.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent !== undefined && func3.call(data, "parent")) {
-      if (!validate642(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate642.errors : append(vErrors, validate642.errors);
+      if (!validate709(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate709.errors : append(vErrors, validate709.errors);
         errors = vErrors.length;
       }
     }
@@ -21735,10 +22955,10 @@ function validate628(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate628.errors = vErrors;
+  validate687.errors = vErrors;
   return errors === 0;
 }
-function validate627(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate686(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21766,29 +22986,29 @@ function validate627(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     for (const key1 of Object.keys(data)) {
-      if (!validate628(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate628.errors : append(vErrors, validate628.errors);
+      if (!validate687(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate687.errors : append(vErrors, validate687.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate627.errors = vErrors;
+  validate686.errors = vErrors;
   return errors === 0;
 }
-function validate1277(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1427(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema763.properties, key0)) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "size", "sort", "aggs", "highlight", "_source", "track_total_hits", "paged", "cursor"] }, message: "must NOT have additional properties" });
+      if (!func3.call(schema767.properties, key0)) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "size", "from", "sort", "aggs", "highlight", "_source", "track_total_hits", "paged", "cursor"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
-      if (!validate379(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate379.errors : append(vErrors, validate379.errors);
+      if (!validate382(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
         errors = vErrors.length;
       }
     }
@@ -21806,63 +23026,77 @@ function validate1277(data, { instancePath = "", parentData, parentDataProperty,
         }
       }
     }
+    if (data.from !== undefined && func3.call(data, "from")) {
+      let data2 = data.from;
+      if (!(typeof data2 == "number" && (!(data2 % 1) && !isNaN(data2)) && isFinite(data2))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/from", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data2 == "number" && isFinite(data2)) {
+        if (data2 > 9900 || isNaN(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/from", keyword: "maximum", params: { comparison: "<=", limit: 9900 }, message: "must be <= 9900" });
+        }
+        if (data2 < 0 || isNaN(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/from", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+    }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate566(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate566.errors : append(vErrors, validate566.errors);
+      if (!validate625(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate625.errors : append(vErrors, validate625.errors);
         errors = vErrors.length;
       }
     }
     if (data.aggs !== undefined && func3.call(data, "aggs")) {
-      if (!validate627(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate686(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate686.errors : append(vErrors, validate686.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate605(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate605.errors : append(vErrors, validate605.errors);
+      if (!validate664(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate664.errors : append(vErrors, validate664.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate609(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate609.errors : append(vErrors, validate609.errors);
+      if (!validate668(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate668.errors : append(vErrors, validate668.errors);
         errors = vErrors.length;
       }
     }
     if (data.track_total_hits !== undefined && func3.call(data, "track_total_hits")) {
-      let data6 = data.track_total_hits;
-      const _errs10 = errors;
+      let data7 = data.track_total_hits;
+      const _errs12 = errors;
       let valid1 = false;
       const _mark0 = errors;
-      const _errs11 = errors;
-      if (typeof data6 !== "boolean") {
+      const _errs13 = errors;
+      if (typeof data7 !== "boolean") {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/track_total_hits", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
       }
-      var _valid0 = _errs11 === errors;
+      var _valid0 = _errs13 === errors;
       valid1 = valid1 || _valid0;
       const _mark1 = errors;
-      const _errs13 = errors;
-      if (!(typeof data6 == "number" && (!(data6 % 1) && !isNaN(data6)) && isFinite(data6))) {
+      const _errs15 = errors;
+      if (!(typeof data7 == "number" && (!(data7 % 1) && !isNaN(data7)) && isFinite(data7))) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/track_total_hits", keyword: "type", params: { type: "integer" }, message: "must be integer" });
       }
-      if (typeof data6 == "number" && isFinite(data6)) {
-        if (data6 > 1e5 || isNaN(data6)) {
+      if (typeof data7 == "number" && isFinite(data7)) {
+        if (data7 > 1e5 || isNaN(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/track_total_hits", keyword: "maximum", params: { comparison: "<=", limit: 1e5 }, message: "must be <= 100000" });
         }
-        if (data6 < 1 || isNaN(data6)) {
+        if (data7 < 1 || isNaN(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/track_total_hits", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
         }
       }
-      var _valid1 = _errs13 === errors;
+      var _valid1 = _errs15 === errors;
       valid1 = valid1 || _valid1;
       const _mark2 = errors;
       if (!valid1) {
-        const _chosen0 = func91(data6, instancePath + "/track_total_hits", vErrors, [_mark0, _mark1, _mark2]);
-        errors = _errs10;
+        const _chosen0 = func91(data7, instancePath + "/track_total_hits", vErrors, [_mark0, _mark1, _mark2]);
+        errors = _errs12;
         if (vErrors !== null) {
-          if (_errs10) {
-            vErrors.length = _errs10;
+          if (_errs12) {
+            vErrors.length = _errs12;
           } else {
             vErrors = null;
           }
@@ -21874,10 +23108,10 @@ function validate1277(data, { instancePath = "", parentData, parentDataProperty,
           errors = vErrors.length;
         }
       } else {
-        errors = _errs10;
+        errors = _errs12;
         if (vErrors !== null) {
-          if (_errs10) {
-            vErrors.length = _errs10;
+          if (_errs12) {
+            vErrors.length = _errs12;
           } else {
             vErrors = null;
           }
@@ -21890,12 +23124,12 @@ function validate1277(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.cursor !== undefined && func3.call(data, "cursor")) {
-      let data8 = data.cursor;
-      if (typeof data8 === "string") {
-        if (data8.length > 32768 && func0(data8) > 32768) {
+      let data9 = data.cursor;
+      if (typeof data9 === "string") {
+        if (data9.length > 32768 && func0(data9) > 32768) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/cursor", keyword: "maxLength", params: { limit: 32768 }, message: "must NOT have more than 32768 characters" });
         }
-        if (data8.length < 2 && func0(data8) < 1) {
+        if (data9.length < 2 && func0(data9) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/cursor", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
       } else {
@@ -21905,24 +23139,24 @@ function validate1277(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1277.errors = vErrors;
+  validate1427.errors = vErrors;
   return errors === 0;
 }
-function validate1276(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1426(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1277(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1277.errors : append(vErrors, validate1277.errors);
+  if (!validate1427(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1427.errors : append(vErrors, validate1427.errors);
     errors = vErrors.length;
   }
-  validate1276.errors = vErrors;
+  validate1426.errors = vErrors;
   return errors === 0;
 }
-var checkSearchResult = validate1284;
-var schema1142 = { "type": "object", "additionalProperties": false, "required": ["value", "relation"], "properties": { "value": { "type": "integer", "minimum": 0 }, "relation": { "type": "string", "enum": ["eq", "gte"] } } };
-var schema1143 = { "type": "object", "additionalProperties": false, "required": ["objectId", "relation", "planId", "revision", "etag", "score"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "relation": { "$ref": "#/$defs/Relation" }, "planId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "parentId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "score": { "type": ["number", "null"] }, "sort": { "type": "array", "items": { "type": ["string", "number", "boolean", "null"] } }, "source": { "type": "object", "additionalProperties": true }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "innerHits": { "type": "object", "additionalProperties": { "$ref": "#/$defs/SearchInnerResult" } } } };
-var wrapper5 = { validate: validate1059 };
-function validate1060(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSearchResult = validate1434;
+var schema1214 = { "type": "object", "additionalProperties": false, "required": ["value", "relation"], "properties": { "value": { "type": "integer", "minimum": 0 }, "relation": { "type": "string", "enum": ["eq", "gte"] } } };
+var schema1215 = { "type": "object", "additionalProperties": false, "required": ["objectId", "relation", "planId", "revision", "etag", "score"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "relation": { "$ref": "#/$defs/Relation" }, "planId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "parentId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "score": { "type": ["number", "null"] }, "sort": { "type": "array", "items": { "type": ["string", "number", "boolean", "null"] } }, "source": { "type": "object", "additionalProperties": true }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "innerHits": { "type": "object", "additionalProperties": { "$ref": "#/$defs/SearchInnerResult" } } } };
+var wrapper5 = { validate: validate1209 };
+function validate1210(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21968,7 +23202,7 @@ function validate1060(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data2 === "eq" || data2 === "gte")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1142.properties.relation.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1214.properties.relation.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -22022,10 +23256,10 @@ function validate1060(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1060.errors = vErrors;
+  validate1210.errors = vErrors;
   return errors === 0;
 }
-function validate1059(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1209(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22048,7 +23282,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "score" }, message: "must have required property '" + "score" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1143.properties, key0)) {
+      if (!func3.call(schema1215.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "relation", "planId", "_org", "parentId", "revision", "etag", "score", "sort", "source", "highlight", "innerHits"] }, message: "must NOT have additional properties" });
       }
     }
@@ -22074,7 +23308,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/relation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "plan" || data1 === "planCostShare" || data1 === "linkedPlanService" || data1 === "linkedService" || data1 === "planserviceCostShare" || data1 === "benefit" || data1 === "planCostShares" || data1 === "linkedPlanServices" || data1 === "planserviceCostShares" || data1 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/relation", keyword: "enum", params: { allowedValues: schema800.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/relation", keyword: "enum", params: { allowedValues: schema810.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
@@ -22152,7 +23386,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
     if (data.score !== undefined && func3.call(data, "score")) {
       let data7 = data.score;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score", keyword: "type", params: { type: schema1143.properties.score.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score", keyword: "type", params: { type: schema1215.properties.score.type }, message: "must be number,null" });
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
@@ -22162,7 +23396,7 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
         for (let i0 = 0;i0 < len0; i0++) {
           let data9 = data8[i0];
           if (typeof data9 !== "string" && !(typeof data9 == "number" && isFinite(data9)) && typeof data9 !== "boolean" && data9 !== null) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort/" + i0, keyword: "type", params: { type: schema1143.properties.sort.items.type }, message: "must be string,number,boolean,null" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort/" + i0, keyword: "type", params: { type: schema1215.properties.sort.items.type }, message: "must be string,number,boolean,null" });
           }
         }
       } else {
@@ -22199,8 +23433,8 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
       let data14 = data.innerHits;
       if (data14 && typeof data14 == "object" && !Array.isArray(data14)) {
         for (const key2 of Object.keys(data14)) {
-          if (!validate1060(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate1060.errors : append(vErrors, validate1060.errors);
+          if (!validate1210(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate1210.errors : append(vErrors, validate1210.errors);
             errors = vErrors.length;
           }
         }
@@ -22211,13 +23445,13 @@ function validate1059(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1059.errors = vErrors;
+  validate1209.errors = vErrors;
   return errors === 0;
 }
-var schema1154 = { "type": "object", "additionalProperties": false, "properties": { "buckets": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/SearchBucket" } } }, "otherDocCount": { "type": "integer", "minimum": 0 }, "docCount": { "type": "integer", "minimum": 0 }, "count": { "type": "integer", "minimum": 0 }, "min": { "type": ["number", "null"] }, "max": { "type": ["number", "null"] }, "avg": { "type": ["number", "null"] }, "sum": { "type": "number" }, "percentiles": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["percent", "value"], "properties": { "percent": { "type": "number", "minimum": 0, "maximum": 100 }, "value": { "type": ["number", "null"] } } } } }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
-var schema1155 = { "type": "object", "additionalProperties": false, "required": ["key", "docCount"], "properties": { "key": { "type": ["string", "number", "boolean"] }, "from": { "type": "number" }, "to": { "type": "number" }, "docCount": { "type": "integer", "minimum": 0 }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
-var wrapper6 = { validate: validate1063 };
-function validate1065(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema1226 = { "type": "object", "additionalProperties": false, "properties": { "buckets": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/SearchBucket" } } }, "otherDocCount": { "type": "integer", "minimum": 0 }, "docCount": { "type": "integer", "minimum": 0 }, "count": { "type": "integer", "minimum": 0 }, "min": { "type": ["number", "null"] }, "max": { "type": ["number", "null"] }, "avg": { "type": ["number", "null"] }, "sum": { "type": "number" }, "value": { "type": ["number", "null"] }, "isEstimate": { "type": "boolean" }, "percentiles": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["percent", "value"], "properties": { "percent": { "type": "number", "minimum": 0, "maximum": 100 }, "value": { "type": ["number", "null"] } } } } }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
+var schema1227 = { "type": "object", "additionalProperties": false, "required": ["key", "docCount"], "properties": { "key": { "type": ["string", "number", "boolean"] }, "from": { "type": "number" }, "to": { "type": "number" }, "docCount": { "type": "integer", "minimum": 0 }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
+var wrapper6 = { validate: validate1213 };
+function validate1215(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22235,7 +23469,7 @@ function validate1065(data, { instancePath = "", parentData, parentDataProperty,
     if (data.key !== undefined && func3.call(data, "key")) {
       let data0 = data.key;
       if (typeof data0 !== "string" && !(typeof data0 == "number" && isFinite(data0)) && typeof data0 !== "boolean") {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/key", keyword: "type", params: { type: schema1155.properties.key.type }, message: "must be string,number,boolean" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/key", keyword: "type", params: { type: schema1227.properties.key.type }, message: "must be string,number,boolean" });
       }
     }
     if (data.from !== undefined && func3.call(data, "from")) {
@@ -22270,16 +23504,16 @@ function validate1065(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1065.errors = vErrors;
+  validate1215.errors = vErrors;
   return errors === 0;
 }
-function validate1064(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1214(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1154.properties, key0)) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["buckets", "otherDocCount", "docCount", "count", "min", "max", "avg", "sum", "percentiles", "aggregations"] }, message: "must NOT have additional properties" });
+      if (!func3.call(schema1226.properties, key0)) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["buckets", "otherDocCount", "docCount", "count", "min", "max", "avg", "sum", "value", "isEstimate", "percentiles", "aggregations"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.buckets !== undefined && func3.call(data, "buckets")) {
@@ -22306,8 +23540,8 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate1065(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate1065.errors : append(vErrors, validate1065.errors);
+            if (!validate1215(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate1215.errors : append(vErrors, validate1215.errors);
               errors = vErrors.length;
             }
           }
@@ -22362,19 +23596,19 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
     if (data.min !== undefined && func3.call(data, "min")) {
       let data5 = data.min;
       if (!(typeof data5 == "number" && isFinite(data5)) && data5 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/min", keyword: "type", params: { type: schema1154.properties.min.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/min", keyword: "type", params: { type: schema1226.properties.min.type }, message: "must be number,null" });
       }
     }
     if (data.max !== undefined && func3.call(data, "max")) {
       let data6 = data.max;
       if (!(typeof data6 == "number" && isFinite(data6)) && data6 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/max", keyword: "type", params: { type: schema1154.properties.max.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/max", keyword: "type", params: { type: schema1226.properties.max.type }, message: "must be number,null" });
       }
     }
     if (data.avg !== undefined && func3.call(data, "avg")) {
       let data7 = data.avg;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/avg", keyword: "type", params: { type: schema1154.properties.avg.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/avg", keyword: "type", params: { type: schema1226.properties.avg.type }, message: "must be number,null" });
       }
     }
     if (data.sum !== undefined && func3.call(data, "sum")) {
@@ -22383,60 +23617,71 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/sum", keyword: "type", params: { type: "number" }, message: "must be number" });
       }
     }
+    if (data.value !== undefined && func3.call(data, "value")) {
+      let data9 = data.value;
+      if (!(typeof data9 == "number" && isFinite(data9)) && data9 !== null) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "type", params: { type: schema1226.properties.value.type }, message: "must be number,null" });
+      }
+    }
+    if (data.isEstimate !== undefined && func3.call(data, "isEstimate")) {
+      if (typeof data.isEstimate !== "boolean") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/isEstimate", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
+      }
+    }
     if (data.percentiles !== undefined && func3.call(data, "percentiles")) {
-      let data9 = data.percentiles;
-      const _errs24 = errors;
+      let data11 = data.percentiles;
+      const _errs28 = errors;
       let valid4 = true;
-      const _errs25 = errors;
-      if (Array.isArray(data9)) {
-        if (data9.length < 21) {
+      const _errs29 = errors;
+      if (Array.isArray(data11)) {
+        if (data11.length < 21) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid1 = _errs25 === errors;
-      errors = _errs24;
+      var _valid1 = _errs29 === errors;
+      errors = _errs28;
       if (vErrors !== null) {
-        if (_errs24) {
-          vErrors.length = _errs24;
+        if (_errs28) {
+          vErrors.length = _errs28;
         } else {
           vErrors = null;
         }
       }
       if (!_valid1) {
-        const _errs26 = errors;
-        if (Array.isArray(data9)) {
-          const len1 = data9.length;
+        const _errs30 = errors;
+        if (Array.isArray(data11)) {
+          const len1 = data11.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            let data10 = data9[i1];
-            if (data10 && typeof data10 == "object" && !Array.isArray(data10)) {
-              if (data10.percent === undefined || !func3.call(data10, "percent")) {
+            let data12 = data11[i1];
+            if (data12 && typeof data12 == "object" && !Array.isArray(data12)) {
+              if (data12.percent === undefined || !func3.call(data12, "percent")) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1, keyword: "required", params: { missingProperty: "percent" }, message: "must have required property '" + "percent" + "'" });
               }
-              if (data10.value === undefined || !func3.call(data10, "value")) {
+              if (data12.value === undefined || !func3.call(data12, "value")) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1, keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" });
               }
-              for (const key1 of Object.keys(data10)) {
+              for (const key1 of Object.keys(data12)) {
                 if (!(key1 === "percent" || key1 === "value")) {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1, keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["percent", "value"] }, message: "must NOT have additional properties" });
                 }
               }
-              if (data10.percent !== undefined && func3.call(data10, "percent")) {
-                let data11 = data10.percent;
-                if (typeof data11 == "number" && isFinite(data11)) {
-                  if (data11 > 100 || isNaN(data11)) {
+              if (data12.percent !== undefined && func3.call(data12, "percent")) {
+                let data13 = data12.percent;
+                if (typeof data13 == "number" && isFinite(data13)) {
+                  if (data13 > 100 || isNaN(data13)) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1 + "/percent", keyword: "maximum", params: { comparison: "<=", limit: 100 }, message: "must be <= 100" });
                   }
-                  if (data11 < 0 || isNaN(data11)) {
+                  if (data13 < 0 || isNaN(data13)) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1 + "/percent", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
                   }
                 } else {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1 + "/percent", keyword: "type", params: { type: "number" }, message: "must be number" });
                 }
               }
-              if (data10.value !== undefined && func3.call(data10, "value")) {
-                let data12 = data10.value;
-                if (!(typeof data12 == "number" && isFinite(data12)) && data12 !== null) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1 + "/value", keyword: "type", params: { type: schema1154.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" });
+              if (data12.value !== undefined && func3.call(data12, "value")) {
+                let data14 = data12.value;
+                if (!(typeof data14 == "number" && isFinite(data14)) && data14 !== null) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1 + "/value", keyword: "type", params: { type: schema1226.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" });
                 }
               }
             } else {
@@ -22444,14 +23689,14 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
             }
           }
         }
-        var _valid1 = _errs26 === errors;
+        var _valid1 = _errs30 === errors;
         valid4 = _valid1;
       }
       if (!valid4) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data9)) {
-        if (data9.length > 20) {
+      if (Array.isArray(data11)) {
+        if (data11.length > 20) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles", keyword: "maxItems", params: { limit: 20 }, message: "must NOT have more than 20 items" });
         }
       } else {
@@ -22467,26 +23712,26 @@ function validate1064(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1064.errors = vErrors;
+  validate1214.errors = vErrors;
   return errors === 0;
 }
-function validate1063(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1213(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!validate1064(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate1064.errors : append(vErrors, validate1064.errors);
+      if (!validate1214(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate1214.errors : append(vErrors, validate1214.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1063.errors = vErrors;
+  validate1213.errors = vErrors;
   return errors === 0;
 }
-function validate1285(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1435(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22564,7 +23809,7 @@ function validate1285(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data6 === "eq" || data6 === "gte")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1142.properties.relation.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1214.properties.relation.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -22595,8 +23840,8 @@ function validate1285(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data7)) {
           const len1 = data7.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate1059(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate1059.errors : append(vErrors, validate1059.errors);
+            if (!validate1209(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate1209.errors : append(vErrors, validate1209.errors);
               errors = vErrors.length;
             }
           }
@@ -22616,8 +23861,8 @@ function validate1285(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.aggregations !== undefined && func3.call(data, "aggregations")) {
-      if (!validate1063(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate1063.errors : append(vErrors, validate1063.errors);
+      if (!validate1213(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate1213.errors : append(vErrors, validate1213.errors);
         errors = vErrors.length;
       }
     }
@@ -22629,21 +23874,21 @@ function validate1285(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1285.errors = vErrors;
+  validate1435.errors = vErrors;
   return errors === 0;
 }
-function validate1284(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1434(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1285(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1285.errors : append(vErrors, validate1285.errors);
+  if (!validate1435(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1435.errors : append(vErrors, validate1435.errors);
     errors = vErrors.length;
   }
-  validate1284.errors = vErrors;
+  validate1434.errors = vErrors;
   return errors === 0;
 }
-var checkState = validate1289;
-function validate1289(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkState = validate1439;
+function validate1439(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -22656,12 +23901,12 @@ function validate1289(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1289.errors = vErrors;
+  validate1439.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryInclude = validate1140;
-var schema1230 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
-function validate1140(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryInclude = validate1290;
+var schema1302 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
+function validate1290(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -22691,7 +23936,7 @@ function validate1140(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "meant")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1230.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1302.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -22708,11 +23953,11 @@ function validate1140(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1140.errors = vErrors;
+  validate1290.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryLimit = validate1141;
-function validate1141(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryLimit = validate1291;
+function validate1291(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -22726,11 +23971,11 @@ function validate1141(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1141.errors = vErrors;
+  validate1291.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestions = validate1290;
-function validate1290(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestions = validate1440;
+function validate1441(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22741,31 +23986,31 @@ function validate1290(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "planTypes" }, message: "must have required property '" + "planTypes" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!(key0 === "serviceNames" || key0 === "planTypes" || key0 === "services" || key0 === "planNames")) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["serviceNames", "planTypes", "services", "planNames"] }, message: "must NOT have additional properties" });
+      if (!(key0 === "serviceNames" || key0 === "planTypes" || key0 === "services" || key0 === "planNames" || key0 === "meant")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["serviceNames", "planTypes", "services", "planNames", "meant"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.serviceNames !== undefined && func3.call(data, "serviceNames")) {
       let data0 = data.serviceNames;
+      const _errs4 = errors;
+      let valid1 = true;
       const _errs5 = errors;
-      let valid2 = true;
-      const _errs6 = errors;
       if (Array.isArray(data0)) {
         if (data0.length < 21) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid0 = _errs6 === errors;
-      errors = _errs5;
+      var _valid0 = _errs5 === errors;
+      errors = _errs4;
       if (vErrors !== null) {
-        if (_errs5) {
-          vErrors.length = _errs5;
+        if (_errs4) {
+          vErrors.length = _errs4;
         } else {
           vErrors = null;
         }
       }
       if (!_valid0) {
-        const _errs7 = errors;
+        const _errs6 = errors;
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
@@ -22774,10 +24019,10 @@ function validate1290(data, { instancePath = "", parentData, parentDataProperty,
             }
           }
         }
-        var _valid0 = _errs7 === errors;
-        valid2 = _valid0;
+        var _valid0 = _errs6 === errors;
+        valid1 = _valid0;
       }
-      if (!valid2) {
+      if (!valid1) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/serviceNames", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
       if (Array.isArray(data0)) {
@@ -22790,25 +24035,25 @@ function validate1290(data, { instancePath = "", parentData, parentDataProperty,
     }
     if (data.planTypes !== undefined && func3.call(data, "planTypes")) {
       let data2 = data.planTypes;
+      const _errs11 = errors;
+      let valid4 = true;
       const _errs12 = errors;
-      let valid5 = true;
-      const _errs13 = errors;
       if (Array.isArray(data2)) {
         if (data2.length < 21) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid1 = _errs13 === errors;
-      errors = _errs12;
+      var _valid1 = _errs12 === errors;
+      errors = _errs11;
       if (vErrors !== null) {
-        if (_errs12) {
-          vErrors.length = _errs12;
+        if (_errs11) {
+          vErrors.length = _errs11;
         } else {
           vErrors = null;
         }
       }
       if (!_valid1) {
-        const _errs14 = errors;
+        const _errs13 = errors;
         if (Array.isArray(data2)) {
           const len1 = data2.length;
           for (let i1 = 0;i1 < len1; i1++) {
@@ -22817,10 +24062,10 @@ function validate1290(data, { instancePath = "", parentData, parentDataProperty,
             }
           }
         }
-        var _valid1 = _errs14 === errors;
-        valid5 = _valid1;
+        var _valid1 = _errs13 === errors;
+        valid4 = _valid1;
       }
-      if (!valid5) {
+      if (!valid4) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/planTypes", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
       if (Array.isArray(data2)) {
@@ -22833,25 +24078,25 @@ function validate1290(data, { instancePath = "", parentData, parentDataProperty,
     }
     if (data.services !== undefined && func3.call(data, "services")) {
       let data4 = data.services;
+      const _errs18 = errors;
+      let valid7 = true;
       const _errs19 = errors;
-      let valid8 = true;
-      const _errs20 = errors;
       if (Array.isArray(data4)) {
         if (data4.length < 21) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid2 = _errs20 === errors;
-      errors = _errs19;
+      var _valid2 = _errs19 === errors;
+      errors = _errs18;
       if (vErrors !== null) {
-        if (_errs19) {
-          vErrors.length = _errs19;
+        if (_errs18) {
+          vErrors.length = _errs18;
         } else {
           vErrors = null;
         }
       }
       if (!_valid2) {
-        const _errs21 = errors;
+        const _errs20 = errors;
         if (Array.isArray(data4)) {
           const len2 = data4.length;
           for (let i2 = 0;i2 < len2; i2++) {
@@ -22880,10 +24125,10 @@ function validate1290(data, { instancePath = "", parentData, parentDataProperty,
             }
           }
         }
-        var _valid2 = _errs21 === errors;
-        valid8 = _valid2;
+        var _valid2 = _errs20 === errors;
+        valid7 = _valid2;
       }
-      if (!valid8) {
+      if (!valid7) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/services", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
       if (Array.isArray(data4)) {
@@ -22896,25 +24141,25 @@ function validate1290(data, { instancePath = "", parentData, parentDataProperty,
     }
     if (data.planNames !== undefined && func3.call(data, "planNames")) {
       let data8 = data.planNames;
+      const _errs30 = errors;
+      let valid11 = true;
       const _errs31 = errors;
-      let valid12 = true;
-      const _errs32 = errors;
       if (Array.isArray(data8)) {
         if (data8.length < 21) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid3 = _errs32 === errors;
-      errors = _errs31;
+      var _valid3 = _errs31 === errors;
+      errors = _errs30;
       if (vErrors !== null) {
-        if (_errs31) {
-          vErrors.length = _errs31;
+        if (_errs30) {
+          vErrors.length = _errs30;
         } else {
           vErrors = null;
         }
       }
       if (!_valid3) {
-        const _errs33 = errors;
+        const _errs32 = errors;
         if (Array.isArray(data8)) {
           const len3 = data8.length;
           for (let i3 = 0;i3 < len3; i3++) {
@@ -22923,10 +24168,10 @@ function validate1290(data, { instancePath = "", parentData, parentDataProperty,
             }
           }
         }
-        var _valid3 = _errs33 === errors;
-        valid12 = _valid3;
+        var _valid3 = _errs32 === errors;
+        valid11 = _valid3;
       }
-      if (!valid12) {
+      if (!valid11) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/planNames", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
       if (Array.isArray(data8)) {
@@ -22937,14 +24182,29 @@ function validate1290(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/planNames", keyword: "type", params: { type: "array" }, message: "must be array" });
       }
     }
+    if (data.meant !== undefined && func3.call(data, "meant")) {
+      if (typeof data.meant !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/meant", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1290.errors = vErrors;
+  validate1441.errors = vErrors;
   return errors === 0;
 }
-var checkWords = validate1291;
-function validate1291(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1440(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1441(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1441.errors : append(vErrors, validate1441.errors);
+    errors = vErrors.length;
+  }
+  validate1440.errors = vErrors;
+  return errors === 0;
+}
+var checkWords = validate1443;
+function validate1443(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -22960,23 +24220,23 @@ function validate1291(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1291.errors = vErrors;
+  validate1443.errors = vErrors;
   return errors === 0;
 }
-var checkWorkQueue = validate1292;
-function validate1292(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkWorkQueue = validate1444;
+function validate1444(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "search" || data === "history")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema712.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema716.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1292.errors = vErrors;
+  validate1444.errors = vErrors;
   return errors === 0;
 }
-var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{5}[A-Z]{2}[0-9]{7}$": "must be a HIOS plan ID of 14 characters", "^[1-9][0-9]*$": "must be an RxCUI, which is a number without leading zeros", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
+var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{5}[A-Z]{2}[0-9]{7}$": "must be a HIOS plan ID of 14 characters", "^[1-9][0-9]*$": "must be an RxCUI, which is a number without leading zeros", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^(AUTO|auto|[012])$": "must be AUTO, 0, 1, or 2", "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": "must have the form attributes.NAME", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
 var checkAge2 = /* @__PURE__ */ listFaults(checkAge, patternWords);
 var checkAmount2 = /* @__PURE__ */ listFaults(checkAmount, patternWords);
 var checkCacheControl2 = /* @__PURE__ */ listFaults(checkCacheControl, patternWords);

@@ -133,5 +133,6 @@ async function addStandIns(home: string): Promise<void> {
 
 function withoutModules(key: string, value) {
   if (key === 'analysis') return { normalizer: { alphabetical: { type: 'custom', filter: ['lowercase'] } } };
+  if (key === 'analyzer' || key === 'search_analyzer') return undefined;
   return value?.type === 'join' ? { type: 'object', enabled: false } : value;
 }
