@@ -10,6 +10,7 @@ import { publishBench } from './publish.ts';
 import { quotesBench } from './quotes.ts';
 import { stallsBench } from './stalls.ts';
 import { writesBench } from './writes.ts';
+import { wordsBench } from './words.ts';
 
 /** All benchmarks, in the order in which they run. */
 export const benches: readonly (Bench | LoneBench)[] = [
@@ -21,6 +22,7 @@ export const benches: readonly (Bench | LoneBench)[] = [
   bookBench,
   drugsBench,
   stallsBench,
+  wordsBench,
   countryBench,
   fetchBench,
   publishBench,
