@@ -2,7 +2,7 @@
 interface components {
     schemas: {
         /**
-         * @description The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). An ID that another plan uses is rejected with 409 `object-owned`, as is an ID that another organization removed within the past hour. So is a new ID of the form `ORG:ID:YEAR` or `ORG:ID:YEAR:CODE`, which imports make, unless `ORG` is your organization or you have `plans:admin`.
+         * @description The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). An ID that another plan uses is rejected with 409 `object-owned`, as is an ID that another organization removed within the past hour. So is a new ID of the form `ORG:ID:YEAR` or `ORG:ID:YEAR:CODE`, which imports make, if it begins with a domain name or contains a HIOS plan ID, unless `ORG` is your organization or you have `plans:admin`.
          * @example 12xvxc345ssdsds-508
          */
         ObjectId: string;

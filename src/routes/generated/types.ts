@@ -781,8 +781,9 @@ export interface paths {
          *       `{"token":"…"}`. Send this token as `Change-Token`.
          *
          *     The import ends early when the store is unavailable or the server shuts down (503), when the token expires
-         *     (401), or when you send nothing for several minutes (408). If the last result has one of these statuses,
-         *     continue from the first line that has it.
+         *     (401), or when you send nothing for several minutes (408). Check every result, not only the last: lines are
+         *     written concurrently, so those after a 503 may still succeed. Find the first line that has one of these statuses
+         *     or no result, and send it and all later lines again. A result's `line` is the number of its line in the request.
          */
         post: operations["importPlans"];
         delete?: never;
@@ -846,7 +847,7 @@ export interface paths {
         };
         /**
          * Check readiness
-         * @description Returns 200 if the process can serve requests. To become ready, it needs Redis. It then stays ready during a Redis or Elasticsearch outage, because some requests still work: searches without Redis, and writes without Elasticsearch.
+         * @description Returns 200 if the process can serve requests. To become ready, it needs Redis, and neither Elasticsearch nor an identity provider may refuse it, as they do with a wrong key or URL. It then stays ready during a Redis or Elasticsearch outage, because some requests still work: searches without Redis, and writes without Elasticsearch.
          */
         get: operations["getReadiness"];
         put?: never;
@@ -882,7 +883,7 @@ export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
         /**
-         * @description The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). An ID that another plan uses is rejected with 409 `object-owned`, as is an ID that another organization removed within the past hour. So is a new ID of the form `ORG:ID:YEAR` or `ORG:ID:YEAR:CODE`, which imports make, unless `ORG` is your organization or you have `plans:admin`.
+         * @description The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). An ID that another plan uses is rejected with 409 `object-owned`, as is an ID that another organization removed within the past hour. So is a new ID of the form `ORG:ID:YEAR` or `ORG:ID:YEAR:CODE`, which imports make, if it begins with a domain name or contains a HIOS plan ID, unless `ORG` is your organization or you have `plans:admin`.
          * @example 12xvxc345ssdsds-508
          */
         ObjectId: string;

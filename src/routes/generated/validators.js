@@ -1,26 +1,5 @@
 // Generated from the contract by openapi-elysia. Change the contract instead.
 var __commonJS = (cb, mod) => () => (mod || cb((mod = { exports: {} }).exports, mod), mod.exports);
-var require_ucs2length = __commonJS(function(exports) {
-  Object.defineProperty(exports, "__esModule", { value: true });
-  function ucs2length(str) {
-    const len = str.length;
-    let length = 0;
-    let pos = 0;
-    let value;
-    while (pos < len) {
-      length++;
-      value = str.charCodeAt(pos++);
-      if (value >= 55296 && value <= 56319 && pos < len) {
-        value = str.charCodeAt(pos);
-        if ((value & 64512) === 56320)
-          pos++;
-      }
-    }
-    return length;
-  }
-  exports.default = ucs2length;
-  ucs2length.code = 'require("ajv/dist/runtime/ucs2length").default';
-});
 var require_formats = __commonJS(function(exports) {
   Object.defineProperty(exports, "__esModule", { value: true });
   exports.formatNames = exports.fastFormats = exports.fullFormats = undefined;
@@ -195,6 +174,27 @@ var require_formats = __commonJS(function(exports) {
       return false;
     }
   }
+});
+var require_ucs2length = __commonJS(function(exports) {
+  Object.defineProperty(exports, "__esModule", { value: true });
+  function ucs2length(str) {
+    const len = str.length;
+    let length = 0;
+    let pos = 0;
+    let value;
+    while (pos < len) {
+      length++;
+      value = str.charCodeAt(pos++);
+      if (value >= 55296 && value <= 56319 && pos < len) {
+        value = str.charCodeAt(pos);
+        if ((value & 64512) === 56320)
+          pos++;
+      }
+    }
+    return length;
+  }
+  exports.default = ucs2length;
+  ucs2length.code = 'require("ajv/dist/runtime/ucs2length").default';
 });
 var maxFaults = 1000;
 var maxNameLength = 128;
@@ -406,8 +406,8 @@ function withArticle(type) {
 function counted(limit, unit) {
   return `${limit} ${unit}${limit === 1 ? "" : "s"}`;
 }
-var checkAge = validate1252;
-function validate1252(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAge = validate1300;
+function validate1300(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -418,11 +418,11 @@ function validate1252(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
     }
   }
-  validate1252.errors = vErrors;
+  validate1300.errors = vErrors;
   return errors === 0;
 }
-var checkAmount = validate1292;
-function validate1292(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAmount = validate1341;
+function validate1341(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -432,11 +432,11 @@ function validate1292(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate1292.errors = vErrors;
+  validate1341.errors = vErrors;
   return errors === 0;
 }
-var checkCacheControl = validate1253;
-function validate1253(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCacheControl = validate1301;
+function validate1301(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -445,37 +445,324 @@ function validate1253(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "private, no-cache") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "private, no-cache" }, message: "must be equal to constant" });
   }
-  validate1253.errors = vErrors;
+  validate1301.errors = vErrors;
   return errors === 0;
 }
-var checkCacheStatus = validate1254;
-var pattern339 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
-function validate1254(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCacheStatus = validate1302;
+var pattern353 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
+function validate1302(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern339.test(data)) {
+    if (!pattern353.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" }, message: 'must match pattern "' + "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1254.errors = vErrors;
+  validate1302.errors = vErrors;
   return errors === 0;
 }
-var checkChanges = validate1293;
+var checkChangeSetId = validate1342;
+var pattern3 = new RegExp("^[A-Za-z0-9._:~-]{1,128}$", "u");
+function validate1342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (typeof data === "string") {
+    if (!pattern3.test(data)) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[A-Za-z0-9._:~-]{1,128}$" }, message: 'must match pattern "' + "^[A-Za-z0-9._:~-]{1,128}$" + '"' });
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
+  }
+  validate1342.errors = vErrors;
+  return errors === 0;
+}
+var checkChangeSets = validate1343;
 var func3 = Object.prototype.hasOwnProperty;
-var schema751 = { "type": "object", "additionalProperties": false, "required": ["position", "revision", "operation", "objectId", "at", "plan"], "properties": { "position": { "$ref": "#/$defs/Position" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "type": "string", "enum": ["create", "replace", "patch", "delete", "touch"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "actor": { "type": "string" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "at": { "type": "string", "format": "date-time" }, "etag": { "$ref": "#/$defs/EntityTag" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
+var schema700 = { "type": "object", "additionalProperties": false, "required": ["changeSet", "_org", "actors", "firstAt", "lastAt", "created", "changed", "deleted"], "properties": { "changeSet": { "$ref": "#/$defs/ChangeSetId" }, "_org": { "$ref": "#/$defs/RevisionOrg" }, "reason": { "type": "string" }, "actors": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/Actor" } } }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "created": { "type": "integer", "minimum": 0 }, "changed": { "type": "integer", "minimum": 0 }, "deleted": { "type": "integer", "minimum": 0 } } };
+var formats4 = require_formats().fullFormats["date-time"];
+function validate350(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.changeSet === undefined || !func3.call(data, "changeSet")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "changeSet" }, message: "must have required property '" + "changeSet" + "'" });
+    }
+    if (data._org === undefined || !func3.call(data, "_org")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "_org" }, message: "must have required property '" + "_org" + "'" });
+    }
+    if (data.actors === undefined || !func3.call(data, "actors")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "actors" }, message: "must have required property '" + "actors" + "'" });
+    }
+    if (data.firstAt === undefined || !func3.call(data, "firstAt")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "firstAt" }, message: "must have required property '" + "firstAt" + "'" });
+    }
+    if (data.lastAt === undefined || !func3.call(data, "lastAt")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "lastAt" }, message: "must have required property '" + "lastAt" + "'" });
+    }
+    if (data.created === undefined || !func3.call(data, "created")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "created" }, message: "must have required property '" + "created" + "'" });
+    }
+    if (data.changed === undefined || !func3.call(data, "changed")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "changed" }, message: "must have required property '" + "changed" + "'" });
+    }
+    if (data.deleted === undefined || !func3.call(data, "deleted")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "deleted" }, message: "must have required property '" + "deleted" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!func3.call(schema700.properties, key0)) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["changeSet", "_org", "reason", "actors", "firstAt", "lastAt", "created", "changed", "deleted"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.changeSet !== undefined && func3.call(data, "changeSet")) {
+      let data0 = data.changeSet;
+      if (typeof data0 === "string") {
+        if (!pattern3.test(data0)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/changeSet", keyword: "pattern", params: { pattern: "^[A-Za-z0-9._:~-]{1,128}$" }, message: 'must match pattern "' + "^[A-Za-z0-9._:~-]{1,128}$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/changeSet", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data._org !== undefined && func3.call(data, "_org")) {
+      if (typeof data._org !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.reason !== undefined && func3.call(data, "reason")) {
+      if (typeof data.reason !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.actors !== undefined && func3.call(data, "actors")) {
+      let data3 = data.actors;
+      const _errs12 = errors;
+      let valid3 = true;
+      const _errs13 = errors;
+      if (Array.isArray(data3)) {
+        if (data3.length < 6) {
+          errors = (vErrors ??= []).push({});
+        }
+      }
+      var _valid0 = _errs13 === errors;
+      errors = _errs12;
+      if (vErrors !== null) {
+        if (_errs12) {
+          vErrors.length = _errs12;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs14 = errors;
+        if (Array.isArray(data3)) {
+          const len0 = data3.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            if (typeof data3[i0] !== "string") {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/actors/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
+            }
+          }
+        }
+        var _valid0 = _errs14 === errors;
+        valid3 = _valid0;
+      }
+      if (!valid3) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/actors", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+      }
+      if (Array.isArray(data3)) {
+        if (data3.length > 5) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/actors", keyword: "maxItems", params: { limit: 5 }, message: "must NOT have more than 5 items" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/actors", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+    if (data.firstAt !== undefined && func3.call(data, "firstAt")) {
+      let data5 = data.firstAt;
+      if (typeof data5 === "string") {
+        if (!formats4.validate(data5)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/firstAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/firstAt", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.lastAt !== undefined && func3.call(data, "lastAt")) {
+      let data6 = data.lastAt;
+      if (typeof data6 === "string") {
+        if (!formats4.validate(data6)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/lastAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/lastAt", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.created !== undefined && func3.call(data, "created")) {
+      let data7 = data.created;
+      if (!(typeof data7 == "number" && (!(data7 % 1) && !isNaN(data7)) && isFinite(data7))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/created", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data7 == "number" && isFinite(data7)) {
+        if (data7 < 0 || isNaN(data7)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/created", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+    }
+    if (data.changed !== undefined && func3.call(data, "changed")) {
+      let data8 = data.changed;
+      if (!(typeof data8 == "number" && (!(data8 % 1) && !isNaN(data8)) && isFinite(data8))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/changed", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data8 == "number" && isFinite(data8)) {
+        if (data8 < 0 || isNaN(data8)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/changed", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+    }
+    if (data.deleted !== undefined && func3.call(data, "deleted")) {
+      let data9 = data.deleted;
+      if (!(typeof data9 == "number" && (!(data9 % 1) && !isNaN(data9)) && isFinite(data9))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/deleted", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data9 == "number" && isFinite(data9)) {
+        if (data9 < 0 || isNaN(data9)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/deleted", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate350.errors = vErrors;
+  return errors === 0;
+}
+function validate1344(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.items === undefined || !func3.call(data, "items")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" });
+    }
+    if (data.isComplete === undefined || !func3.call(data, "isComplete")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "isComplete" }, message: "must have required property '" + "isComplete" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "items" || key0 === "isComplete")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["items", "isComplete"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.items !== undefined && func3.call(data, "items")) {
+      let data0 = data.items;
+      const _errs4 = errors;
+      let valid1 = true;
+      const _errs5 = errors;
+      if (Array.isArray(data0)) {
+        if (data0.length < 201) {
+          errors = (vErrors ??= []).push({});
+        }
+      }
+      var _valid0 = _errs5 === errors;
+      errors = _errs4;
+      if (vErrors !== null) {
+        if (_errs4) {
+          vErrors.length = _errs4;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs6 = errors;
+        if (Array.isArray(data0)) {
+          const len0 = data0.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            if (!validate350(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate350.errors : append(vErrors, validate350.errors);
+              errors = vErrors.length;
+            }
+          }
+        }
+        var _valid0 = _errs6 === errors;
+        valid1 = _valid0;
+      }
+      if (!valid1) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+      }
+      if (Array.isArray(data0)) {
+        if (data0.length > 200) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "maxItems", params: { limit: 200 }, message: "must NOT have more than 200 items" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+    if (data.isComplete !== undefined && func3.call(data, "isComplete")) {
+      if (typeof data.isComplete !== "boolean") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/isComplete", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate1344.errors = vErrors;
+  return errors === 0;
+}
+function validate1343(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1344(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1344.errors : append(vErrors, validate1344.errors);
+    errors = vErrors.length;
+  }
+  validate1343.errors = vErrors;
+  return errors === 0;
+}
+var checkChanges = validate1347;
+var schema801 = { "type": "object", "additionalProperties": false, "required": ["position", "revision", "operation", "objectId", "at", "plan"], "properties": { "position": { "$ref": "#/$defs/Position" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "type": "string", "enum": ["create", "replace", "patch", "delete", "touch"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "actor": { "type": "string" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "at": { "type": "string", "format": "date-time" }, "etag": { "$ref": "#/$defs/EntityTag" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
 var func0 = require_ucs2length().default;
-var func91 = chooseBranch;
+var func92 = chooseBranch;
 var pattern1 = new RegExp("^[A-Za-z0-9._~-]{1,2048}$", "u");
 var pattern0 = new RegExp("^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$", "u");
-var pattern5 = new RegExp("^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$", "u");
-var pattern3 = new RegExp('^"[A-Za-z0-9._~-]{1,64}"$', "u");
-var formats4 = require_formats().fullFormats["date-time"];
-var schema18 = { "type": "object", "additionalProperties": false, "required": ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate"], "properties": { "planCostShares": { "$ref": "#/$defs/MemberCostShare" }, "linkedPlanServices": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/PlanService" } } }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "plan" }, "planType": { "type": "string", "minLength": 1, "maxLength": 64, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "planName": { "type": "string", "minLength": 1, "maxLength": 1000, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "issuer": { "type": "string", "minLength": 1, "maxLength": 255, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "validFrom": { "$ref": "#/$defs/Day" }, "validTo": { "$ref": "#/$defs/Day" }, "state": { "$ref": "#/$defs/State" }, "market": { "$ref": "#/$defs/Label" }, "metalLevel": { "$ref": "#/$defs/Label" }, "documents": { "$ref": "#/$defs/Documents" }, "attributes": { "$ref": "#/$defs/Attributes" }, "premiums": { "type": "array", "maxItems": 500, "if": { "minItems": 501 }, "else": { "items": { "$ref": "#/$defs/Premium" } } }, "ehbShare": { "type": "number", "minimum": 0, "maximum": 1 }, "offeredTo": { "type": "string", "enum": ["adults", "children"] }, "birthCost": { "$ref": "#/$defs/Amount" }, "diabetesCost": { "$ref": "#/$defs/Amount" }, "fractureCost": { "$ref": "#/$defs/Amount" }, "benefits": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/Benefit" } } } } };
-var schema19 = { "type": "object", "additionalProperties": false, "required": ["deductible", "_org", "copay", "objectId", "objectType"], "properties": { "deductible": { "$ref": "#/$defs/Amount" }, "copay": { "$ref": "#/$defs/Amount" }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "membercostshare" }, "familyDeductible": { "$ref": "#/$defs/Amount" }, "drugDeductible": { "$ref": "#/$defs/Amount" }, "familyDrugDeductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/Amount" }, "otherTiers": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/PlanTier" } } } } };
-function validate12(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var pattern7 = new RegExp("^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$", "u");
+var pattern5 = new RegExp('^"[A-Za-z0-9._~-]{1,64}"$', "u");
+function validate330(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "onBehalfOf" || key0 === "reason" || key0 === "changeSet")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["onBehalfOf", "reason", "changeSet"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.onBehalfOf !== undefined && func3.call(data, "onBehalfOf")) {
+      if (typeof data.onBehalfOf !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/onBehalfOf", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.reason !== undefined && func3.call(data, "reason")) {
+      if (typeof data.reason !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.changeSet !== undefined && func3.call(data, "changeSet")) {
+      let data2 = data.changeSet;
+      if (typeof data2 === "string") {
+        if (!pattern3.test(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/changeSet", keyword: "pattern", params: { pattern: "^[A-Za-z0-9._:~-]{1,128}$" }, message: 'must match pattern "' + "^[A-Za-z0-9._:~-]{1,128}$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/changeSet", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate330.errors = vErrors;
+  return errors === 0;
+}
+var schema21 = { "type": "object", "additionalProperties": false, "required": ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate"], "properties": { "planCostShares": { "$ref": "#/$defs/MemberCostShare" }, "linkedPlanServices": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/PlanService" } } }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "plan" }, "planType": { "type": "string", "minLength": 1, "maxLength": 64, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "planName": { "type": "string", "minLength": 1, "maxLength": 1000, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "issuer": { "type": "string", "minLength": 1, "maxLength": 255, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "validFrom": { "$ref": "#/$defs/Day" }, "validTo": { "$ref": "#/$defs/Day" }, "state": { "$ref": "#/$defs/State" }, "market": { "$ref": "#/$defs/Label" }, "metalLevel": { "$ref": "#/$defs/Label" }, "documents": { "$ref": "#/$defs/Documents" }, "attributes": { "$ref": "#/$defs/Attributes" }, "premiums": { "type": "array", "maxItems": 500, "if": { "minItems": 501 }, "else": { "items": { "$ref": "#/$defs/Premium" } } }, "ehbShare": { "type": "number", "minimum": 0, "maximum": 1 }, "offeredTo": { "type": "string", "enum": ["adults", "children"] }, "birthCost": { "$ref": "#/$defs/Amount" }, "diabetesCost": { "$ref": "#/$defs/Amount" }, "fractureCost": { "$ref": "#/$defs/Amount" }, "benefits": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/Benefit" } } } } };
+var schema22 = { "type": "object", "additionalProperties": false, "required": ["deductible", "_org", "copay", "objectId", "objectType"], "properties": { "deductible": { "$ref": "#/$defs/Amount" }, "copay": { "$ref": "#/$defs/Amount" }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "membercostshare" }, "familyDeductible": { "$ref": "#/$defs/Amount" }, "drugDeductible": { "$ref": "#/$defs/Amount" }, "familyDrugDeductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/Amount" }, "otherTiers": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/PlanTier" } } } } };
+function validate15(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -563,10 +850,10 @@ function validate12(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate12.errors = vErrors;
+  validate15.errors = vErrors;
   return errors === 0;
 }
-function validate11(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate14(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -586,7 +873,7 @@ function validate11(data, { instancePath = "", parentData, parentDataProperty, r
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "objectType" }, message: "must have required property '" + "objectType" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema19.properties, key0)) {
+      if (!func3.call(schema22.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deductible", "copay", "_org", "objectId", "objectType", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "otherTiers"] }, message: "must NOT have additional properties" });
       }
     }
@@ -619,7 +906,7 @@ function validate11(data, { instancePath = "", parentData, parentDataProperty, r
         if (data2.length < 2 && func0(data2) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data2)) {
+        if (!pattern7.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -755,8 +1042,8 @@ function validate11(data, { instancePath = "", parentData, parentDataProperty, r
         if (Array.isArray(data13)) {
           const len0 = data13.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate12(data13[i0], { instancePath: instancePath + "/otherTiers/" + i0, parentData: data13, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate12.errors : append(vErrors, validate12.errors);
+            if (!validate15(data13[i0], { instancePath: instancePath + "/otherTiers/" + i0, parentData: data13, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate15.errors : append(vErrors, validate15.errors);
               errors = vErrors.length;
             }
           }
@@ -778,11 +1065,11 @@ function validate11(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate11.errors = vErrors;
+  validate14.errors = vErrors;
   return errors === 0;
 }
-var pattern10 = new RegExp("^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$", "u");
-function validate16(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var pattern12 = new RegExp("^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$", "u");
+function validate19(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -812,7 +1099,7 @@ function validate16(data, { instancePath = "", parentData, parentDataProperty, r
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data0)) {
+        if (!pattern7.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -853,7 +1140,7 @@ function validate16(data, { instancePath = "", parentData, parentDataProperty, r
         if (data3.length < 2 && func0(data3) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern10.test(data3)) {
+        if (!pattern12.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -863,10 +1150,10 @@ function validate16(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate16.errors = vErrors;
+  validate19.errors = vErrors;
   return errors === 0;
 }
-function validate15(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate18(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -891,14 +1178,14 @@ function validate15(data, { instancePath = "", parentData, parentDataProperty, r
       }
     }
     if (data.linkedService !== undefined && func3.call(data, "linkedService")) {
-      if (!validate16(data.linkedService, { instancePath: instancePath + "/linkedService", parentData: data, parentDataProperty: "linkedService", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate16.errors : append(vErrors, validate16.errors);
+      if (!validate19(data.linkedService, { instancePath: instancePath + "/linkedService", parentData: data, parentDataProperty: "linkedService", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate19.errors : append(vErrors, validate19.errors);
         errors = vErrors.length;
       }
     }
     if (data.planserviceCostShares !== undefined && func3.call(data, "planserviceCostShares")) {
-      if (!validate11(data.planserviceCostShares, { instancePath: instancePath + "/planserviceCostShares", parentData: data, parentDataProperty: "planserviceCostShares", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate11.errors : append(vErrors, validate11.errors);
+      if (!validate14(data.planserviceCostShares, { instancePath: instancePath + "/planserviceCostShares", parentData: data, parentDataProperty: "planserviceCostShares", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate14.errors : append(vErrors, validate14.errors);
         errors = vErrors.length;
       }
     }
@@ -911,7 +1198,7 @@ function validate15(data, { instancePath = "", parentData, parentDataProperty, r
         if (data2.length < 2 && func0(data2) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data2)) {
+        if (!pattern7.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -946,15 +1233,15 @@ function validate15(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate15.errors = vErrors;
+  validate18.errors = vErrors;
   return errors === 0;
 }
-var schema56 = { "type": "object", "additionalProperties": false, "required": ["ratingArea"], "properties": { "ratingArea": { "type": "integer", "minimum": 0, "maximum": 9999 }, "counties": { "type": "array", "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "zipCodes": { "type": "object", "maxProperties": 400, "propertyNames": { "$ref": "#/$defs/County" }, "additionalProperties": { "type": "array", "minItems": 1, "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "string", "minLength": 1, "maxLength": 5, "pattern": "^[0-9]{1,5}$" } } } }, "validFrom": { "$ref": "#/$defs/Day" }, "validTo": { "$ref": "#/$defs/Day" }, "prices": { "$ref": "#/$defs/AgePrices" }, "tobaccoPrices": { "$ref": "#/$defs/AgePrices" }, "unknownAges": { "$ref": "#/$defs/AgeBands" }, "unknownTobaccoAges": { "$ref": "#/$defs/AgeBands" }, "lastAge": { "type": "integer", "minimum": 0, "maximum": 99 }, "familyPrices": { "type": "object", "additionalProperties": false, "properties": { "adult": { "$ref": "#/$defs/MonthlyPrice" }, "couple": { "$ref": "#/$defs/MonthlyPrice" }, "adultAndOneChild": { "$ref": "#/$defs/MonthlyPrice" }, "adultAndTwoChildren": { "$ref": "#/$defs/MonthlyPrice" }, "adultAndThreeOrMoreChildren": { "$ref": "#/$defs/MonthlyPrice" }, "coupleAndOneChild": { "$ref": "#/$defs/MonthlyPrice" }, "coupleAndTwoChildren": { "$ref": "#/$defs/MonthlyPrice" }, "coupleAndThreeOrMoreChildren": { "$ref": "#/$defs/MonthlyPrice" } } } } };
-var pattern29 = new RegExp("^[0-9]{5}$", "u");
-var pattern31 = new RegExp("^[0-9]{1,5}$", "u");
-var pattern17 = new RegExp("^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$", "u");
-var pattern34 = new RegExp("^(0|1[5-9]|[2-5][0-9]|6[0-4])$", "u");
-function validate21(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema59 = { "type": "object", "additionalProperties": false, "required": ["ratingArea"], "properties": { "ratingArea": { "type": "integer", "minimum": 0, "maximum": 9999 }, "counties": { "type": "array", "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "zipCodes": { "type": "object", "maxProperties": 400, "propertyNames": { "$ref": "#/$defs/County" }, "additionalProperties": { "type": "array", "minItems": 1, "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "string", "minLength": 1, "maxLength": 5, "pattern": "^[0-9]{1,5}$" } } } }, "validFrom": { "$ref": "#/$defs/Day" }, "validTo": { "$ref": "#/$defs/Day" }, "prices": { "$ref": "#/$defs/AgePrices" }, "tobaccoPrices": { "$ref": "#/$defs/AgePrices" }, "unknownAges": { "$ref": "#/$defs/AgeBands" }, "unknownTobaccoAges": { "$ref": "#/$defs/AgeBands" }, "lastAge": { "type": "integer", "minimum": 0, "maximum": 99 }, "familyPrices": { "type": "object", "additionalProperties": false, "properties": { "adult": { "$ref": "#/$defs/MonthlyPrice" }, "couple": { "$ref": "#/$defs/MonthlyPrice" }, "adultAndOneChild": { "$ref": "#/$defs/MonthlyPrice" }, "adultAndTwoChildren": { "$ref": "#/$defs/MonthlyPrice" }, "adultAndThreeOrMoreChildren": { "$ref": "#/$defs/MonthlyPrice" }, "coupleAndOneChild": { "$ref": "#/$defs/MonthlyPrice" }, "coupleAndTwoChildren": { "$ref": "#/$defs/MonthlyPrice" }, "coupleAndThreeOrMoreChildren": { "$ref": "#/$defs/MonthlyPrice" } } } } };
+var pattern31 = new RegExp("^[0-9]{5}$", "u");
+var pattern33 = new RegExp("^[0-9]{1,5}$", "u");
+var pattern19 = new RegExp("^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$", "u");
+var pattern36 = new RegExp("^(0|1[5-9]|[2-5][0-9]|6[0-4])$", "u");
+function validate24(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -970,7 +1257,7 @@ function validate21(data, { instancePath = "", parentData, parentDataProperty, r
         if (func0(key0) < 1) {
           errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key0 });
         }
-        if (!pattern34.test(key0)) {
+        if (!pattern36.test(key0)) {
           errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^(0|1[5-9]|[2-5][0-9]|6[0-4])$" }, message: 'must match pattern "' + "^(0|1[5-9]|[2-5][0-9]|6[0-4])$" + '"', propertyName: key0 });
         }
       } else {
@@ -997,10 +1284,10 @@ function validate21(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate21.errors = vErrors;
+  validate24.errors = vErrors;
   return errors === 0;
 }
-function validate20(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate23(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -1008,7 +1295,7 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "ratingArea" }, message: "must have required property '" + "ratingArea" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema56.properties, key0)) {
+      if (!func3.call(schema59.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["ratingArea", "counties", "zipCodes", "validFrom", "validTo", "prices", "tobaccoPrices", "unknownAges", "unknownTobaccoAges", "lastAge", "familyPrices"] }, message: "must NOT have additional properties" });
       }
     }
@@ -1058,7 +1345,7 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
               if (data2.length < 10 && func0(data2) < 5) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/counties/" + i0, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
               }
-              if (!pattern29.test(data2)) {
+              if (!pattern31.test(data2)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/counties/" + i0, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
               }
             } else {
@@ -1095,7 +1382,7 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
             if (func0(key1) < 5) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters", propertyName: key1 });
             }
-            if (!pattern29.test(key1)) {
+            if (!pattern31.test(key1)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"', propertyName: key1 });
             }
           } else {
@@ -1138,7 +1425,7 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
                   if (data5.length < 2 && func0(data5) < 1) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + key2.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i1, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                   }
-                  if (!pattern31.test(data5)) {
+                  if (!pattern33.test(data5)) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + key2.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i1, keyword: "pattern", params: { pattern: "^[0-9]{1,5}$" }, message: 'must match pattern "' + "^[0-9]{1,5}$" + '"' });
                   }
                 } else {
@@ -1170,7 +1457,7 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
       let data6 = data.validFrom;
       if (typeof data6 === "string") {
-        if (!pattern17.test(data6)) {
+        if (!pattern19.test(data6)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/validFrom", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -1180,7 +1467,7 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
       let data7 = data.validTo;
       if (typeof data7 === "string") {
-        if (!pattern17.test(data7)) {
+        if (!pattern19.test(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/validTo", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -1188,14 +1475,14 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
       }
     }
     if (data.prices !== undefined && func3.call(data, "prices")) {
-      if (!validate21(data.prices, { instancePath: instancePath + "/prices", parentData: data, parentDataProperty: "prices", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate21.errors : append(vErrors, validate21.errors);
+      if (!validate24(data.prices, { instancePath: instancePath + "/prices", parentData: data, parentDataProperty: "prices", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate24.errors : append(vErrors, validate24.errors);
         errors = vErrors.length;
       }
     }
     if (data.tobaccoPrices !== undefined && func3.call(data, "tobaccoPrices")) {
-      if (!validate21(data.tobaccoPrices, { instancePath: instancePath + "/tobaccoPrices", parentData: data, parentDataProperty: "tobaccoPrices", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate21.errors : append(vErrors, validate21.errors);
+      if (!validate24(data.tobaccoPrices, { instancePath: instancePath + "/tobaccoPrices", parentData: data, parentDataProperty: "tobaccoPrices", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate24.errors : append(vErrors, validate24.errors);
         errors = vErrors.length;
       }
     }
@@ -1436,14 +1723,14 @@ function validate20(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate20.errors = vErrors;
+  validate23.errors = vErrors;
   return errors === 0;
 }
-var schema76 = { "type": "object", "additionalProperties": false, "required": ["_org", "objectId", "objectType", "name", "covered"], "properties": { "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "benefit" }, "code": { "type": "string", "maxLength": 64, "pattern": "^[a-z0-9][a-z0-9-]*$" }, "name": { "type": "string", "minLength": 1, "maxLength": 1000, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "covered": { "type": "boolean" }, "copay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "per": { "$ref": "#/$defs/Per" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "text": { "$ref": "#/$defs/PriceText" }, "otherTiers": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/BenefitTier" } } }, "limit": { "type": "object", "additionalProperties": false, "required": ["quantity", "unit", "period"], "properties": { "quantity": { "type": "number", "minimum": 0 }, "unit": { "type": "string", "minLength": 1, "maxLength": 64 }, "period": { "type": "string", "minLength": 1, "maxLength": 64 } } }, "freeVisits": { "type": "integer", "minimum": 1, "maximum": 1000 }, "copayVisits": { "type": "integer", "minimum": 1, "maximum": 1000 }, "maxCopayDays": { "type": "integer", "minimum": 1, "maximum": 1000 }, "maxCoinsurance": { "type": "number", "minimum": 0, "maximum": 1e6 }, "isExcludedFromOutOfPocketLimit": { "type": "boolean" }, "exclusions": { "type": "string", "maxLength": 20000 }, "notes": { "type": "string", "maxLength": 20000 } } };
-var schema81 = { "type": "string", "enum": ["visit", "day", "stay", "prescription"] };
-var schema82 = { "type": "string", "enum": ["no", "first", "also"] };
-var pattern37 = new RegExp("^[a-z0-9][a-z0-9-]*$", "u");
-function validate26(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema79 = { "type": "object", "additionalProperties": false, "required": ["_org", "objectId", "objectType", "name", "covered"], "properties": { "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "benefit" }, "code": { "type": "string", "maxLength": 64, "pattern": "^[a-z0-9][a-z0-9-]*$" }, "name": { "type": "string", "minLength": 1, "maxLength": 1000, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "covered": { "type": "boolean" }, "copay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "per": { "$ref": "#/$defs/Per" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "text": { "$ref": "#/$defs/PriceText" }, "otherTiers": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/BenefitTier" } } }, "limit": { "type": "object", "additionalProperties": false, "required": ["quantity", "unit", "period"], "properties": { "quantity": { "type": "number", "minimum": 0 }, "unit": { "type": "string", "minLength": 1, "maxLength": 64 }, "period": { "type": "string", "minLength": 1, "maxLength": 64 } } }, "freeVisits": { "type": "integer", "minimum": 1, "maximum": 1000 }, "copayVisits": { "type": "integer", "minimum": 1, "maximum": 1000 }, "maxCopayDays": { "type": "integer", "minimum": 1, "maximum": 1000 }, "maxCoinsurance": { "type": "number", "minimum": 0, "maximum": 1e6 }, "isExcludedFromOutOfPocketLimit": { "type": "boolean" }, "exclusions": { "type": "string", "maxLength": 20000 }, "notes": { "type": "string", "maxLength": 20000 } } };
+var schema84 = { "type": "string", "enum": ["visit", "day", "stay", "prescription"] };
+var schema85 = { "type": "string", "enum": ["no", "first", "also"] };
+var pattern39 = new RegExp("^[a-z0-9][a-z0-9-]*$", "u");
+function validate29(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -1497,7 +1784,7 @@ function validate26(data, { instancePath = "", parentData, parentDataProperty, r
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/per", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data3 === "visit" || data3 === "day" || data3 === "stay" || data3 === "prescription")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/per", keyword: "enum", params: { allowedValues: schema81.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/per", keyword: "enum", params: { allowedValues: schema84.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
@@ -1506,7 +1793,7 @@ function validate26(data, { instancePath = "", parentData, parentDataProperty, r
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data4 === "no" || data4 === "first" || data4 === "also")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema82.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema85.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.text !== undefined && func3.call(data, "text")) {
@@ -1525,10 +1812,10 @@ function validate26(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate26.errors = vErrors;
+  validate29.errors = vErrors;
   return errors === 0;
 }
-function validate25(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate28(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -1548,7 +1835,7 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "covered" }, message: "must have required property '" + "covered" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema76.properties, key0)) {
+      if (!func3.call(schema79.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_org", "objectId", "objectType", "code", "name", "covered", "copay", "coinsurance", "per", "deductibleApplies", "text", "otherTiers", "limit", "freeVisits", "copayVisits", "maxCopayDays", "maxCoinsurance", "isExcludedFromOutOfPocketLimit", "exclusions", "notes"] }, message: "must NOT have additional properties" });
       }
     }
@@ -1561,7 +1848,7 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data0)) {
+        if (!pattern7.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -1599,7 +1886,7 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         if (data3.length > 64 && func0(data3) > 64) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/code", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
         }
-        if (!pattern37.test(data3)) {
+        if (!pattern39.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/code", keyword: "pattern", params: { pattern: "^[a-z0-9][a-z0-9-]*$" }, message: 'must match pattern "' + "^[a-z0-9][a-z0-9-]*$" + '"' });
         }
       } else {
@@ -1615,7 +1902,7 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         if (data4.length < 2 && func0(data4) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern10.test(data4)) {
+        if (!pattern12.test(data4)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -1656,7 +1943,7 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/per", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data8 === "visit" || data8 === "day" || data8 === "stay" || data8 === "prescription")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/per", keyword: "enum", params: { allowedValues: schema81.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/per", keyword: "enum", params: { allowedValues: schema84.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
@@ -1665,7 +1952,7 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data9 === "no" || data9 === "first" || data9 === "also")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema82.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema85.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.text !== undefined && func3.call(data, "text")) {
@@ -1705,8 +1992,8 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
         if (Array.isArray(data11)) {
           const len0 = data11.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate26(data11[i0], { instancePath: instancePath + "/otherTiers/" + i0, parentData: data11, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate26.errors : append(vErrors, validate26.errors);
+            if (!validate29(data11[i0], { instancePath: instancePath + "/otherTiers/" + i0, parentData: data11, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate29.errors : append(vErrors, validate29.errors);
               errors = vErrors.length;
             }
           }
@@ -1865,15 +2152,15 @@ function validate25(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate25.errors = vErrors;
+  validate28.errors = vErrors;
   return errors === 0;
 }
-var pattern16 = new RegExp("^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$", "u");
-var pattern22 = new RegExp("^[A-Z]{2}$", "u");
-var pattern25 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*$", "u");
-var pattern26 = new RegExp("^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$", "u");
-var pattern28 = new RegExp("^[^\\uD800-\\uDFFF]*$", "u");
-function validate77(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var pattern18 = new RegExp("^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$", "u");
+var pattern24 = new RegExp("^[A-Z]{2}$", "u");
+var pattern27 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*$", "u");
+var pattern28 = new RegExp("^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$", "u");
+var pattern30 = new RegExp("^[^\\uD800-\\uDFFF]*$", "u");
+function validate80(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -1899,13 +2186,13 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "creationDate" }, message: "must have required property '" + "creationDate" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema18.properties, key0)) {
+      if (!func3.call(schema21.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "documents", "attributes", "premiums", "ehbShare", "offeredTo", "birthCost", "diabetesCost", "fractureCost", "benefits"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.planCostShares !== undefined && func3.call(data, "planCostShares")) {
-      if (!validate11(data.planCostShares, { instancePath: instancePath + "/planCostShares", parentData: data, parentDataProperty: "planCostShares", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate11.errors : append(vErrors, validate11.errors);
+      if (!validate14(data.planCostShares, { instancePath: instancePath + "/planCostShares", parentData: data, parentDataProperty: "planCostShares", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate14.errors : append(vErrors, validate14.errors);
         errors = vErrors.length;
       }
     }
@@ -1933,8 +2220,8 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (Array.isArray(data1)) {
           const len0 = data1.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate15(data1[i0], { instancePath: instancePath + "/linkedPlanServices/" + i0, parentData: data1, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate15.errors : append(vErrors, validate15.errors);
+            if (!validate18(data1[i0], { instancePath: instancePath + "/linkedPlanServices/" + i0, parentData: data1, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate18.errors : append(vErrors, validate18.errors);
               errors = vErrors.length;
             }
           }
@@ -1962,7 +2249,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (data3.length < 2 && func0(data3) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data3)) {
+        if (!pattern7.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -2003,7 +2290,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (data6.length < 2 && func0(data6) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data6)) {
+        if (!pattern7.test(data6)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -2017,7 +2304,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
       const _mark0 = errors;
       const _errs23 = errors;
       if (typeof data7 === "string") {
-        if (!pattern16.test(data7)) {
+        if (!pattern18.test(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -2028,7 +2315,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
       const _mark1 = errors;
       const _errs25 = errors;
       if (typeof data7 === "string") {
-        if (!pattern17.test(data7)) {
+        if (!pattern19.test(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -2038,7 +2325,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
       valid7 = valid7 || _valid2;
       const _mark2 = errors;
       if (!valid7) {
-        const _chosen0 = func91(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs22;
         if (vErrors !== null) {
           if (_errs22) {
@@ -2083,7 +2370,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (data8.length < 2 && func0(data8) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planName", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern10.test(data8)) {
+        if (!pattern12.test(data8)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planName", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -2099,7 +2386,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (data9.length < 2 && func0(data9) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern10.test(data9)) {
+        if (!pattern12.test(data9)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -2123,7 +2410,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
       let data11 = data.validFrom;
       if (typeof data11 === "string") {
-        if (!pattern17.test(data11)) {
+        if (!pattern19.test(data11)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/validFrom", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -2133,7 +2420,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
       let data12 = data.validTo;
       if (typeof data12 === "string") {
-        if (!pattern17.test(data12)) {
+        if (!pattern19.test(data12)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/validTo", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -2146,7 +2433,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (data13.length > 2 && func0(data13) > 2) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "maxLength", params: { limit: 2 }, message: "must NOT have more than 2 characters" });
         }
-        if (!pattern22.test(data13)) {
+        if (!pattern24.test(data13)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "pattern", params: { pattern: "^[A-Z]{2}$" }, message: 'must match pattern "' + "^[A-Z]{2}$" + '"' });
         }
       } else {
@@ -2162,7 +2449,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (data14.length < 2 && func0(data14) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data14)) {
+        if (!pattern7.test(data14)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -2178,7 +2465,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (data15.length < 2 && func0(data15) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data15)) {
+        if (!pattern7.test(data15)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -2200,7 +2487,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
             if (func0(key1) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key1 });
             }
-            if (!pattern25.test(key1)) {
+            if (!pattern27.test(key1)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key1 });
             }
           } else {
@@ -2217,7 +2504,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
             if (data17.length > 2048 && func0(data17) > 2048) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "maxLength", params: { limit: 2048 }, message: "must NOT have more than 2048 characters" });
             }
-            if (!pattern26.test(data17)) {
+            if (!pattern28.test(data17)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "pattern", params: { pattern: "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" + '"' });
             }
           } else {
@@ -2243,7 +2530,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
             if (func0(key3) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key3 });
             }
-            if (!pattern25.test(key3)) {
+            if (!pattern27.test(key3)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key3 });
             }
           } else {
@@ -2263,7 +2550,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
             if (data19.length < 2 && func0(data19) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes/" + key4.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
             }
-            if (!pattern28.test(data19)) {
+            if (!pattern30.test(data19)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes/" + key4.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
             }
           } else {
@@ -2298,8 +2585,8 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (Array.isArray(data20)) {
           const len1 = data20.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate20(data20[i1], { instancePath: instancePath + "/premiums/" + i1, parentData: data20, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate20.errors : append(vErrors, validate20.errors);
+            if (!validate23(data20[i1], { instancePath: instancePath + "/premiums/" + i1, parentData: data20, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate23.errors : append(vErrors, validate23.errors);
               errors = vErrors.length;
             }
           }
@@ -2337,7 +2624,7 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data23 === "adults" || data23 === "children")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "enum", params: { allowedValues: schema18.properties.offeredTo.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "enum", params: { allowedValues: schema21.properties.offeredTo.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
@@ -2394,8 +2681,8 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
         if (Array.isArray(data27)) {
           const len2 = data27.length;
           for (let i2 = 0;i2 < len2; i2++) {
-            if (!validate25(data27[i2], { instancePath: instancePath + "/benefits/" + i2, parentData: data27, parentDataProperty: i2, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate25.errors : append(vErrors, validate25.errors);
+            if (!validate28(data27[i2], { instancePath: instancePath + "/benefits/" + i2, parentData: data27, parentDataProperty: i2, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate28.errors : append(vErrors, validate28.errors);
               errors = vErrors.length;
             }
           }
@@ -2417,10 +2704,10 @@ function validate77(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate77.errors = vErrors;
+  validate80.errors = vErrors;
   return errors === 0;
 }
-function validate372(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate418(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -2443,7 +2730,7 @@ function validate372(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "plan" }, message: "must have required property '" + "plan" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema751.properties, key0)) {
+      if (!func3.call(schema801.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["position", "revision", "operation", "objectId", "_org", "actor", "statedByClient", "at", "etag", "plan"] }, message: "must NOT have additional properties" });
       }
     }
@@ -2477,7 +2764,7 @@ function validate372(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data2 === "create" || data2 === "replace" || data2 === "patch" || data2 === "delete" || data2 === "touch")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema751.properties.operation.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema801.properties.operation.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -2505,7 +2792,7 @@ function validate372(data, { instancePath = "", parentData, parentDataProperty, 
         if (data4.length < 2 && func0(data4) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data4)) {
+        if (!pattern7.test(data4)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -2518,31 +2805,15 @@ function validate372(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.statedByClient !== undefined && func3.call(data, "statedByClient")) {
-      let data6 = data.statedByClient;
-      if (data6 && typeof data6 == "object" && !Array.isArray(data6)) {
-        for (const key1 of Object.keys(data6)) {
-          if (!(key1 === "onBehalfOf" || key1 === "reason")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["onBehalfOf", "reason"] }, message: "must NOT have additional properties" });
-          }
-        }
-        if (data6.onBehalfOf !== undefined && func3.call(data6, "onBehalfOf")) {
-          if (typeof data6.onBehalfOf !== "string") {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient/onBehalfOf", keyword: "type", params: { type: "string" }, message: "must be string" });
-          }
-        }
-        if (data6.reason !== undefined && func3.call(data6, "reason")) {
-          if (typeof data6.reason !== "string") {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
-          }
-        }
-      } else {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient", keyword: "type", params: { type: "object" }, message: "must be object" });
+      if (!validate330(data.statedByClient, { instancePath: instancePath + "/statedByClient", parentData: data, parentDataProperty: "statedByClient", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate330.errors : append(vErrors, validate330.errors);
+        errors = vErrors.length;
       }
     }
     if (data.at !== undefined && func3.call(data, "at")) {
-      let data9 = data.at;
-      if (typeof data9 === "string") {
-        if (!formats4.validate(data9)) {
+      let data7 = data.at;
+      if (typeof data7 === "string") {
+        if (!formats4.validate(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/at", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
         }
       } else {
@@ -2550,9 +2821,9 @@ function validate372(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.etag !== undefined && func3.call(data, "etag")) {
-      let data10 = data.etag;
-      if (typeof data10 === "string") {
-        if (!pattern3.test(data10)) {
+      let data8 = data.etag;
+      if (typeof data8 === "string") {
+        if (!pattern5.test(data8)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/etag", keyword: "pattern", params: { pattern: '^"[A-Za-z0-9._~-]{1,64}"$' }, message: 'must match pattern "' + '^"[A-Za-z0-9._~-]{1,64}"$' + '"' });
         }
       } else {
@@ -2560,31 +2831,31 @@ function validate372(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.plan !== undefined && func3.call(data, "plan")) {
-      let data11 = data.plan;
-      const _errs32 = errors;
-      let valid8 = false;
+      let data9 = data.plan;
+      const _errs25 = errors;
+      let valid6 = false;
       const _mark0 = errors;
-      const _errs33 = errors;
-      if (!validate77(data11, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate77.errors : append(vErrors, validate77.errors);
+      const _errs26 = errors;
+      if (!validate80(data9, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate80.errors : append(vErrors, validate80.errors);
         errors = vErrors.length;
       }
-      var _valid0 = _errs33 === errors;
-      valid8 = valid8 || _valid0;
+      var _valid0 = _errs26 === errors;
+      valid6 = valid6 || _valid0;
       const _mark1 = errors;
-      const _errs34 = errors;
-      if (data11 !== null) {
+      const _errs27 = errors;
+      if (data9 !== null) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/plan", keyword: "type", params: { type: "null" }, message: "must be null" });
       }
-      var _valid1 = _errs34 === errors;
-      valid8 = valid8 || _valid1;
+      var _valid1 = _errs27 === errors;
+      valid6 = valid6 || _valid1;
       const _mark2 = errors;
-      if (!valid8) {
-        const _chosen0 = func91(data11, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
-        errors = _errs32;
+      if (!valid6) {
+        const _chosen0 = func92(data9, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
+        errors = _errs25;
         if (vErrors !== null) {
-          if (_errs32) {
-            vErrors.length = _errs32;
+          if (_errs25) {
+            vErrors.length = _errs25;
           } else {
             vErrors = null;
           }
@@ -2596,10 +2867,10 @@ function validate372(data, { instancePath = "", parentData, parentDataProperty, 
           errors = vErrors.length;
         }
       } else {
-        errors = _errs32;
+        errors = _errs25;
         if (vErrors !== null) {
-          if (_errs32) {
-            vErrors.length = _errs32;
+          if (_errs25) {
+            vErrors.length = _errs25;
           } else {
             vErrors = null;
           }
@@ -2609,10 +2880,10 @@ function validate372(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate372.errors = vErrors;
+  validate418.errors = vErrors;
   return errors === 0;
 }
-function validate1294(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1348(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -2648,8 +2919,8 @@ function validate1294(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate372(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate372.errors : append(vErrors, validate372.errors);
+            if (!validate418(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate418.errors : append(vErrors, validate418.errors);
               errors = vErrors.length;
             }
           }
@@ -2671,21 +2942,21 @@ function validate1294(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1294.errors = vErrors;
+  validate1348.errors = vErrors;
   return errors === 0;
 }
-function validate1293(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1347(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1294(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1294.errors : append(vErrors, validate1294.errors);
+  if (!validate1348(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1348.errors : append(vErrors, validate1348.errors);
     errors = vErrors.length;
   }
-  validate1293.errors = vErrors;
+  validate1347.errors = vErrors;
   return errors === 0;
 }
-var checkChangesLimit = validate1255;
-function validate1255(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkChangesLimit = validate1303;
+function validate1303(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -2699,11 +2970,11 @@ function validate1255(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1255.errors = vErrors;
+  validate1303.errors = vErrors;
   return errors === 0;
 }
-var checkCounty = validate1297;
-function validate1297(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCounty = validate1351;
+function validate1351(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -2713,27 +2984,27 @@ function validate1297(data, { instancePath = "", parentData, parentDataProperty,
     if (data.length < 10 && func0(data) < 5) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
     }
-    if (!pattern29.test(data)) {
+    if (!pattern31.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1297.errors = vErrors;
+  validate1351.errors = vErrors;
   return errors === 0;
 }
-var checkCreatePlanQueryIsDryRun = validate1256;
-function validate1256(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCreatePlanQueryIsDryRun = validate1304;
+function validate1304(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
   }
-  validate1256.errors = vErrors;
+  validate1304.errors = vErrors;
   return errors === 0;
 }
-var checkCreateQuote200CacheControl = validate1257;
-function validate1257(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCreateQuote200CacheControl = validate1305;
+function validate1305(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -2742,29 +3013,29 @@ function validate1257(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "no-store") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "no-store" }, message: "must be equal to constant" });
   }
-  validate1257.errors = vErrors;
+  validate1305.errors = vErrors;
   return errors === 0;
 }
-var checkDay = validate1298;
-function validate1298(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDay = validate1352;
+function validate1352(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern17.test(data)) {
+    if (!pattern19.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1298.errors = vErrors;
+  validate1352.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetter = validate1299;
-var schema732 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "message": { "$ref": "#/$defs/DeadMessage" } } };
-var schema716 = { "type": "string", "enum": ["search", "history"] };
-var schema737 = { "type": "object", "additionalProperties": false, "required": ["headers", "encoding", "content"], "properties": { "messageId": { "type": "string" }, "contentType": { "type": "string" }, "headers": { "type": "object", "additionalProperties": true }, "encoding": { "type": "string", "enum": ["utf-8", "base64"] }, "content": { "type": "string" } } };
-var pattern100 = new RegExp("^[0-9a-f]{32}$", "u");
-function validate1300(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetter = validate1353;
+var schema782 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "message": { "$ref": "#/$defs/DeadMessage" } } };
+var schema766 = { "type": "string", "enum": ["search", "history"] };
+var schema787 = { "type": "object", "additionalProperties": false, "required": ["headers", "encoding", "content"], "properties": { "messageId": { "type": "string" }, "contentType": { "type": "string" }, "headers": { "type": "object", "additionalProperties": true }, "encoding": { "type": "string", "enum": ["utf-8", "base64"] }, "content": { "type": "string" } } };
+var pattern108 = new RegExp("^[0-9a-f]{32}$", "u");
+function validate1354(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -2796,14 +3067,14 @@ function validate1300(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "message" }, message: "must have required property '" + "message" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema732.properties, key0)) {
+      if (!func3.call(schema782.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision", "message"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.deadLetterId !== undefined && func3.call(data, "deadLetterId")) {
       let data0 = data.deadLetterId;
       if (typeof data0 === "string") {
-        if (!pattern100.test(data0)) {
+        if (!pattern108.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetterId", keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' });
         }
       } else {
@@ -2816,7 +3087,7 @@ function validate1300(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "search" || data1 === "history")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema716.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema766.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -2871,7 +3142,7 @@ function validate1300(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema732.properties.state.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema782.properties.state.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -2943,7 +3214,7 @@ function validate1300(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/message/encoding", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data14 === "utf-8" || data14 === "base64")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/message/encoding", keyword: "enum", params: { allowedValues: schema737.properties.encoding.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/message/encoding", keyword: "enum", params: { allowedValues: schema787.properties.encoding.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data10.content !== undefined && func3.call(data10, "content")) {
@@ -2958,36 +3229,36 @@ function validate1300(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1300.errors = vErrors;
+  validate1354.errors = vErrors;
   return errors === 0;
 }
-function validate1299(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1353(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1300(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1300.errors : append(vErrors, validate1300.errors);
+  if (!validate1354(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1354.errors : append(vErrors, validate1354.errors);
     errors = vErrors.length;
   }
-  validate1299.errors = vErrors;
+  validate1353.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterId = validate1302;
-function validate1302(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterId = validate1356;
+function validate1356(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern100.test(data)) {
+    if (!pattern108.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1302.errors = vErrors;
+  validate1356.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterPage = validate1303;
-var schema719 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" } } };
-function validate351(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterPage = validate1357;
+var schema769 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" } } };
+function validate397(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3016,14 +3287,14 @@ function validate351(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "state" }, message: "must have required property '" + "state" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema719.properties, key0)) {
+      if (!func3.call(schema769.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.deadLetterId !== undefined && func3.call(data, "deadLetterId")) {
       let data0 = data.deadLetterId;
       if (typeof data0 === "string") {
-        if (!pattern100.test(data0)) {
+        if (!pattern108.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetterId", keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' });
         }
       } else {
@@ -3036,7 +3307,7 @@ function validate351(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "search" || data1 === "history")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema716.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema766.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -3091,7 +3362,7 @@ function validate351(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema719.properties.state.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema769.properties.state.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -3127,10 +3398,10 @@ function validate351(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate351.errors = vErrors;
+  validate397.errors = vErrors;
   return errors === 0;
 }
-function validate1304(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1358(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3166,8 +3437,8 @@ function validate1304(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate351(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate351.errors : append(vErrors, validate351.errors);
+            if (!validate397(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate397.errors : append(vErrors, validate397.errors);
               errors = vErrors.length;
             }
           }
@@ -3194,21 +3465,21 @@ function validate1304(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1304.errors = vErrors;
+  validate1358.errors = vErrors;
   return errors === 0;
 }
-function validate1303(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1357(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1304(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1304.errors : append(vErrors, validate1304.errors);
+  if (!validate1358(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1358.errors : append(vErrors, validate1358.errors);
     errors = vErrors.length;
   }
-  validate1303.errors = vErrors;
+  validate1357.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterSummary = validate1307;
-function validate1308(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterSummary = validate1361;
+function validate1362(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3237,14 +3508,14 @@ function validate1308(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "state" }, message: "must have required property '" + "state" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema719.properties, key0)) {
+      if (!func3.call(schema769.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "objectId", "revision"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.deadLetterId !== undefined && func3.call(data, "deadLetterId")) {
       let data0 = data.deadLetterId;
       if (typeof data0 === "string") {
-        if (!pattern100.test(data0)) {
+        if (!pattern108.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetterId", keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' });
         }
       } else {
@@ -3257,7 +3528,7 @@ function validate1308(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "search" || data1 === "history")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema716.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/queue", keyword: "enum", params: { allowedValues: schema766.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -3312,7 +3583,7 @@ function validate1308(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data7 === "kept" || data7 === "redriving")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema719.properties.state.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema769.properties.state.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
@@ -3348,21 +3619,21 @@ function validate1308(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1308.errors = vErrors;
+  validate1362.errors = vErrors;
   return errors === 0;
 }
-function validate1307(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1361(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1308(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1308.errors : append(vErrors, validate1308.errors);
+  if (!validate1362(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1362.errors : append(vErrors, validate1362.errors);
     errors = vErrors.length;
   }
-  validate1307.errors = vErrors;
+  validate1361.errors = vErrors;
   return errors === 0;
 }
-var checkDifference = validate1310;
-function validate317(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDifference = validate1364;
+function validate363(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3410,10 +3681,10 @@ function validate317(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate317.errors = vErrors;
+  validate363.errors = vErrors;
   return errors === 0;
 }
-function validate1311(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1365(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3435,14 +3706,14 @@ function validate1311(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.from !== undefined && func3.call(data, "from")) {
-      if (!validate317(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate317.errors : append(vErrors, validate317.errors);
+      if (!validate363(data.from, { instancePath: instancePath + "/from", parentData: data, parentDataProperty: "from", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
     if (data.to !== undefined && func3.call(data, "to")) {
-      if (!validate317(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate317.errors : append(vErrors, validate317.errors);
+      if (!validate363(data.to, { instancePath: instancePath + "/to", parentData: data, parentDataProperty: "to", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
         errors = vErrors.length;
       }
     }
@@ -3512,23 +3783,23 @@ function validate1311(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1311.errors = vErrors;
+  validate1365.errors = vErrors;
   return errors === 0;
 }
-function validate1310(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1364(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1311(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1311.errors : append(vErrors, validate1311.errors);
+  if (!validate1365(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1365.errors : append(vErrors, validate1365.errors);
     errors = vErrors.length;
   }
-  validate1310.errors = vErrors;
+  validate1364.errors = vErrors;
   return errors === 0;
 }
-var checkDrugLists = validate1315;
-var pattern114 = new RegExp("^[0-9]{5}[A-Z]{2}[0-9]{7}$", "u");
+var checkDrugLists = validate1369;
+var pattern123 = new RegExp("^[0-9]{5}[A-Z]{2}[0-9]{7}$", "u");
 var formats24 = require_formats().fullFormats.int32;
-function validate1316(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1370(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3552,7 +3823,7 @@ function validate1316(data, { instancePath = "", parentData, parentDataProperty,
     if (data.date !== undefined && func3.call(data, "date")) {
       let data0 = data.date;
       if (typeof data0 === "string") {
-        if (!pattern17.test(data0)) {
+        if (!pattern19.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/date", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -3695,7 +3966,7 @@ function validate1316(data, { instancePath = "", parentData, parentDataProperty,
                         if (data9.length < 2 && func0(data9) < 1) {
                           errors = (vErrors ??= []).push({ instancePath: instancePath + "/terms/" + i1 + "/tiers/" + i2, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                         }
-                        if (!pattern5.test(data9)) {
+                        if (!pattern7.test(data9)) {
                           errors = (vErrors ??= []).push({ instancePath: instancePath + "/terms/" + i1 + "/tiers/" + i2, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
                         }
                       } else {
@@ -3820,7 +4091,7 @@ function validate1316(data, { instancePath = "", parentData, parentDataProperty,
                         if (data16.length < 28 && func0(data16) < 14) {
                           errors = (vErrors ??= []).push({ instancePath: instancePath + "/lists/" + i3 + "/planIds/" + i4, keyword: "minLength", params: { limit: 14 }, message: "must NOT have fewer than 14 characters" });
                         }
-                        if (!pattern114.test(data16)) {
+                        if (!pattern123.test(data16)) {
                           errors = (vErrors ??= []).push({ instancePath: instancePath + "/lists/" + i3 + "/planIds/" + i4, keyword: "pattern", params: { pattern: "^[0-9]{5}[A-Z]{2}[0-9]{7}$" }, message: 'must match pattern "' + "^[0-9]{5}[A-Z]{2}[0-9]{7}$" + '"' });
                         }
                       } else {
@@ -3922,22 +4193,22 @@ function validate1316(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1316.errors = vErrors;
+  validate1370.errors = vErrors;
   return errors === 0;
 }
-function validate1315(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1369(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1316(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1316.errors : append(vErrors, validate1316.errors);
+  if (!validate1370(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1370.errors : append(vErrors, validate1370.errors);
     errors = vErrors.length;
   }
-  validate1315.errors = vErrors;
+  validate1369.errors = vErrors;
   return errors === 0;
 }
-var checkDrugNames = validate1318;
-var pattern118 = new RegExp("^[1-9][0-9]*$", "u");
-function validate1319(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDrugNames = validate1372;
+var pattern127 = new RegExp("^[1-9][0-9]*$", "u");
+function validate1373(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3995,7 +4266,7 @@ function validate1319(data, { instancePath = "", parentData, parentDataProperty,
                   if (data2.length < 2 && func0(data2) < 1) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/name", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                   }
-                  if (!pattern5.test(data2)) {
+                  if (!pattern7.test(data2)) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/name", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
                   }
                 } else {
@@ -4011,7 +4282,7 @@ function validate1319(data, { instancePath = "", parentData, parentDataProperty,
                   if (data3.length < 2 && func0(data3) < 1) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/genericName", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                   }
-                  if (!pattern5.test(data3)) {
+                  if (!pattern7.test(data3)) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/genericName", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
                   }
                 } else {
@@ -4027,7 +4298,7 @@ function validate1319(data, { instancePath = "", parentData, parentDataProperty,
                   if (data4.length < 2 && func0(data4) < 1) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/synonym", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                   }
-                  if (!pattern5.test(data4)) {
+                  if (!pattern7.test(data4)) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/synonym", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
                   }
                 } else {
@@ -4077,7 +4348,7 @@ function validate1319(data, { instancePath = "", parentData, parentDataProperty,
                             if (data7.length < 2 && func0(data7) < 1) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/rxcui", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                             }
-                            if (!pattern118.test(data7)) {
+                            if (!pattern127.test(data7)) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/rxcui", keyword: "pattern", params: { pattern: "^[1-9][0-9]*$" }, message: 'must match pattern "' + "^[1-9][0-9]*$" + '"' });
                             }
                           } else {
@@ -4093,7 +4364,7 @@ function validate1319(data, { instancePath = "", parentData, parentDataProperty,
                             if (data8.length < 2 && func0(data8) < 1) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/strength", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                             }
-                            if (!pattern5.test(data8)) {
+                            if (!pattern7.test(data8)) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/strength", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
                             }
                           } else {
@@ -4109,7 +4380,7 @@ function validate1319(data, { instancePath = "", parentData, parentDataProperty,
                             if (data9.length < 2 && func0(data9) < 1) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/genericRxcui", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                             }
-                            if (!pattern118.test(data9)) {
+                            if (!pattern127.test(data9)) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/genericRxcui", keyword: "pattern", params: { pattern: "^[1-9][0-9]*$" }, message: 'must match pattern "' + "^[1-9][0-9]*$" + '"' });
                             }
                           } else {
@@ -4125,7 +4396,7 @@ function validate1319(data, { instancePath = "", parentData, parentDataProperty,
                             if (data10.length < 2 && func0(data10) < 1) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/medicine", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                             }
-                            if (!pattern118.test(data10)) {
+                            if (!pattern127.test(data10)) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/products/" + i1 + "/medicine", keyword: "pattern", params: { pattern: "^[1-9][0-9]*$" }, message: 'must match pattern "' + "^[1-9][0-9]*$" + '"' });
                             }
                           } else {
@@ -4186,53 +4457,53 @@ function validate1319(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1319.errors = vErrors;
+  validate1373.errors = vErrors;
   return errors === 0;
 }
-function validate1318(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1372(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1319(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1319.errors : append(vErrors, validate1319.errors);
+  if (!validate1373(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1373.errors : append(vErrors, validate1373.errors);
     errors = vErrors.length;
   }
-  validate1318.errors = vErrors;
+  validate1372.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTag = validate1321;
-function validate1321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkEntityTag = validate1375;
+function validate1375(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern3.test(data)) {
+    if (!pattern5.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: '^"[A-Za-z0-9._~-]{1,64}"$' }, message: 'must match pattern "' + '^"[A-Za-z0-9._~-]{1,64}"$' + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1321.errors = vErrors;
+  validate1375.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTags = validate1322;
-var pattern4 = new RegExp('^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$', "u");
-function validate1322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkEntityTags = validate1376;
+var pattern6 = new RegExp('^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$', "u");
+function validate1376(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
     if (data.length > 4096 && func0(data) > 4096) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "maxLength", params: { limit: 4096 }, message: "must NOT have more than 4096 characters" });
     }
-    if (!pattern4.test(data)) {
+    if (!pattern6.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$' }, message: 'must match pattern "' + '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$' + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1322.errors = vErrors;
+  validate1376.errors = vErrors;
   return errors === 0;
 }
-var checkFindPlacesQueryLimit = validate1258;
-function validate1258(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkFindPlacesQueryLimit = validate1306;
+function validate1306(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -4246,12 +4517,12 @@ function validate1258(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1258.errors = vErrors;
+  validate1306.errors = vErrors;
   return errors === 0;
 }
-var checkFindings = validate1323;
-var schema673 = { "type": "object", "additionalProperties": false, "required": ["code", "severity", "objectIds", "text"], "properties": { "code": { "type": "string" }, "severity": { "type": "string", "enum": ["illegal", "unusual"] }, "objectIds": { "type": "array", "maxItems": 7, "if": { "minItems": 8 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "limit": { "type": "string" }, "service": { "type": "string" }, "ratingArea": { "type": "integer", "format": "int32" }, "text": { "type": "string" } } };
-function validate324(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkFindings = validate1377;
+var schema723 = { "type": "object", "additionalProperties": false, "required": ["code", "severity", "objectIds", "text"], "properties": { "code": { "type": "string" }, "severity": { "type": "string", "enum": ["illegal", "unusual"] }, "objectIds": { "type": "array", "maxItems": 7, "if": { "minItems": 8 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "limit": { "type": "string" }, "service": { "type": "string" }, "ratingArea": { "type": "integer", "format": "int32" }, "text": { "type": "string" } } };
+function validate370(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4283,7 +4554,7 @@ function validate324(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/severity", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "illegal" || data1 === "unusual")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/severity", keyword: "enum", params: { allowedValues: schema673.properties.severity.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/severity", keyword: "enum", params: { allowedValues: schema723.properties.severity.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.objectIds !== undefined && func3.call(data, "objectIds")) {
@@ -4369,10 +4640,10 @@ function validate324(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate324.errors = vErrors;
+  validate370.errors = vErrors;
   return errors === 0;
 }
-function validate1324(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1378(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4417,8 +4688,8 @@ function validate1324(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate317(data0[i0], { instancePath: instancePath + "/variants/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate317.errors : append(vErrors, validate317.errors);
+            if (!validate363(data0[i0], { instancePath: instancePath + "/variants/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate363.errors : append(vErrors, validate363.errors);
               errors = vErrors.length;
             }
           }
@@ -4466,8 +4737,8 @@ function validate1324(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data3)) {
           const len1 = data3.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate324(data3[i1], { instancePath: instancePath + "/findings/" + i1, parentData: data3, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate324.errors : append(vErrors, validate324.errors);
+            if (!validate370(data3[i1], { instancePath: instancePath + "/findings/" + i1, parentData: data3, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate370.errors : append(vErrors, validate370.errors);
               errors = vErrors.length;
             }
           }
@@ -4494,21 +4765,21 @@ function validate1324(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1324.errors = vErrors;
+  validate1378.errors = vErrors;
   return errors === 0;
 }
-function validate1323(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1377(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1324(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1324.errors : append(vErrors, validate1324.errors);
+  if (!validate1378(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1378.errors : append(vErrors, validate1378.errors);
     errors = vErrors.length;
   }
-  validate1323.errors = vErrors;
+  validate1377.errors = vErrors;
   return errors === 0;
 }
-var checkGetDrugNames200ContentEncoding = validate1259;
-function validate1259(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNames200ContentEncoding = validate1307;
+function validate1307(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -4517,11 +4788,11 @@ function validate1259(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "gzip") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "gzip" }, message: "must be equal to constant" });
   }
-  validate1259.errors = vErrors;
+  validate1307.errors = vErrors;
   return errors === 0;
 }
-var checkGetDrugNamesHeaderAcceptEncoding = validate1260;
-function validate1260(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNamesHeaderAcceptEncoding = validate1308;
+function validate1308(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4531,11 +4802,29 @@ function validate1260(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1260.errors = vErrors;
+  validate1308.errors = vErrors;
   return errors === 0;
 }
-var checkGetMarketPathPlanYear = validate1261;
-function validate1261(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetManifestQueryLimit = validate1309;
+function validate1309(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "integer" }, message: "must be integer" });
+  }
+  if (typeof data == "number" && isFinite(data)) {
+    if (data > 1000 || isNaN(data)) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "maximum", params: { comparison: "<=", limit: 1000 }, message: "must be <= 1000" });
+    }
+    if (data < 1 || isNaN(data)) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
+    }
+  }
+  validate1309.errors = vErrors;
+  return errors === 0;
+}
+var checkGetMarketPathPlanYear = validate1310;
+function validate1310(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -4549,11 +4838,11 @@ function validate1261(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1900 }, message: "must be >= 1900" });
     }
   }
-  validate1261.errors = vErrors;
+  validate1310.errors = vErrors;
   return errors === 0;
 }
-var checkGetPlanQueryAsOf = validate1262;
-function validate1262(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetPlanQueryAsOf = validate1311;
+function validate1311(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4563,13 +4852,13 @@ function validate1262(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1262.errors = vErrors;
+  validate1311.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuote = validate1328;
-var schema549 = { "type": "object", "additionalProperties": false, "required": ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "employees": { "type": "array", "items": { "type": "object", "additionalProperties": false, "properties": { "error": { "$ref": "#/$defs/Note" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "lowestSilver": { "$ref": "#/$defs/Dollars" }, "plan": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" } } }, "allowance": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "affordableCost": { "$ref": "#/$defs/Dollars" }, "isAffordable": { "type": "boolean" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" } } } }, "failedTotal": { "type": "integer", "format": "int32" }, "affordableTotal": { "type": "integer", "format": "int32" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/GroupQuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
-var schema263 = { "type": "object", "additionalProperties": false, "required": ["landscape"], "properties": { "publisher": { "$ref": "#/$defs/Label" }, "date": { "$ref": "#/$defs/Day" }, "landscape": { "type": "string", "enum": ["agrees", "differs", "unchecked"] }, "isEdited": { "type": "boolean" } } };
-function validate133(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGroupQuote = validate1382;
+var schema573 = { "type": "object", "additionalProperties": false, "required": ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "employees": { "type": "array", "items": { "type": "object", "additionalProperties": false, "properties": { "error": { "$ref": "#/$defs/Note" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "lowestSilver": { "$ref": "#/$defs/Dollars" }, "plan": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" } } }, "allowance": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "affordableCost": { "$ref": "#/$defs/Dollars" }, "isAffordable": { "type": "boolean" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" } } } }, "failedTotal": { "type": "integer", "format": "int32" }, "affordableTotal": { "type": "integer", "format": "int32" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/GroupQuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
+var schema287 = { "type": "object", "additionalProperties": false, "required": ["landscape"], "properties": { "publisher": { "$ref": "#/$defs/Label" }, "date": { "$ref": "#/$defs/Day" }, "landscape": { "type": "string", "enum": ["agrees", "differs", "unchecked"] }, "isEdited": { "type": "boolean" } } };
+function validate157(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4590,7 +4879,7 @@ function validate133(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/publisher", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data0)) {
+        if (!pattern7.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/publisher", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -4600,7 +4889,7 @@ function validate133(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.date !== undefined && func3.call(data, "date")) {
       let data1 = data.date;
       if (typeof data1 === "string") {
-        if (!pattern17.test(data1)) {
+        if (!pattern19.test(data1)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/date", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -4613,7 +4902,7 @@ function validate133(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/landscape", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data2 === "agrees" || data2 === "differs" || data2 === "unchecked")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/landscape", keyword: "enum", params: { allowedValues: schema263.properties.landscape.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/landscape", keyword: "enum", params: { allowedValues: schema287.properties.landscape.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.isEdited !== undefined && func3.call(data, "isEdited")) {
@@ -4624,11 +4913,11 @@ function validate133(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate133.errors = vErrors;
+  validate157.errors = vErrors;
   return errors === 0;
 }
-var schema293 = { "type": "object", "additionalProperties": { "type": ["string", "number"] } };
-function validate149(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema317 = { "type": "object", "additionalProperties": { "type": ["string", "number"] } };
+function validate173(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4659,7 +4948,7 @@ function validate149(data, { instancePath = "", parentData, parentDataProperty, 
         for (const key1 of Object.keys(data2)) {
           let data3 = data2[key1];
           if (typeof data3 !== "string" && !(typeof data3 == "number" && isFinite(data3))) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/values/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema293.additionalProperties.type }, message: "must be string,number" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/values/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema317.additionalProperties.type }, message: "must be string,number" });
           }
         }
       } else {
@@ -4669,12 +4958,12 @@ function validate149(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate149.errors = vErrors;
+  validate173.errors = vErrors;
   return errors === 0;
 }
-var schema558 = { "type": "object", "additionalProperties": false, "required": ["objectId", "planType", "premium", "employerCost", "employeeCost"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "employerCost": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "deductible": { "$ref": "#/$defs/Dollars" }, "familyDeductible": { "$ref": "#/$defs/Dollars" }, "drugDeductible": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "isHsaEligible": { "type": "boolean" }, "documents": { "$ref": "#/$defs/Documents" }, "services": { "$ref": "#/$defs/QuotedServices" }, "shares": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["employee", "premium", "employerCost", "employeeCost"], "properties": { "employee": { "type": "integer", "format": "int32" }, "premium": { "$ref": "#/$defs/Dollars" }, "employerCost": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" } } } } } };
-var schema424 = { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["service"], "properties": { "service": { "type": "string" }, "covered": { "type": "boolean" }, "copay": { "$ref": "#/$defs/Dollars" }, "coinsurance": { "type": "number" }, "per": { "$ref": "#/$defs/Per" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "text": { "type": "string" }, "limit": { "type": "object", "additionalProperties": false, "required": ["quantity", "unit", "period"], "properties": { "quantity": { "type": "number" }, "unit": { "type": "string" }, "period": { "type": "string" } } }, "freeVisits": { "type": "integer", "format": "int32" }, "copayVisits": { "type": "integer", "format": "int32" }, "maxCopayDays": { "type": "integer", "format": "int32" }, "maxCoinsurance": { "$ref": "#/$defs/Dollars" }, "isExcludedFromOutOfPocketLimit": { "type": "boolean" } } } };
-function validate205(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema582 = { "type": "object", "additionalProperties": false, "required": ["objectId", "planType", "premium", "employerCost", "employeeCost"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "employerCost": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "deductible": { "$ref": "#/$defs/Dollars" }, "familyDeductible": { "$ref": "#/$defs/Dollars" }, "drugDeductible": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "isHsaEligible": { "type": "boolean" }, "documents": { "$ref": "#/$defs/Documents" }, "services": { "$ref": "#/$defs/QuotedServices" }, "shares": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["employee", "premium", "employerCost", "employeeCost"], "properties": { "employee": { "type": "integer", "format": "int32" }, "premium": { "$ref": "#/$defs/Dollars" }, "employerCost": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" } } } } } };
+var schema448 = { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["service"], "properties": { "service": { "type": "string" }, "covered": { "type": "boolean" }, "copay": { "$ref": "#/$defs/Dollars" }, "coinsurance": { "type": "number" }, "per": { "$ref": "#/$defs/Per" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "text": { "type": "string" }, "limit": { "type": "object", "additionalProperties": false, "required": ["quantity", "unit", "period"], "properties": { "quantity": { "type": "number" }, "unit": { "type": "string" }, "period": { "type": "string" } } }, "freeVisits": { "type": "integer", "format": "int32" }, "copayVisits": { "type": "integer", "format": "int32" }, "maxCopayDays": { "type": "integer", "format": "int32" }, "maxCoinsurance": { "$ref": "#/$defs/Dollars" }, "isExcludedFromOutOfPocketLimit": { "type": "boolean" } } } };
+function validate229(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (Array.isArray(data)) {
@@ -4686,7 +4975,7 @@ function validate205(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "required", params: { missingProperty: "service" }, message: "must have required property '" + "service" + "'" });
         }
         for (const key0 of Object.keys(data0)) {
-          if (!func3.call(schema424.items.properties, key0)) {
+          if (!func3.call(schema448.items.properties, key0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["service", "covered", "copay", "coinsurance", "per", "deductibleApplies", "text", "limit", "freeVisits", "copayVisits", "maxCopayDays", "maxCoinsurance", "isExcludedFromOutOfPocketLimit"] }, message: "must NOT have additional properties" });
           }
         }
@@ -4722,7 +5011,7 @@ function validate205(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/per", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data5 === "visit" || data5 === "day" || data5 === "stay" || data5 === "prescription")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/per", keyword: "enum", params: { allowedValues: schema81.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/per", keyword: "enum", params: { allowedValues: schema84.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data0.deductibleApplies !== undefined && func3.call(data0, "deductibleApplies")) {
@@ -4731,7 +5020,7 @@ function validate205(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/deductibleApplies", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data6 === "no" || data6 === "first" || data6 === "also")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema82.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema85.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data0.text !== undefined && func3.call(data0, "text")) {
@@ -4831,10 +5120,10 @@ function validate205(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate205.errors = vErrors;
+  validate229.errors = vErrors;
   return errors === 0;
 }
-function validate270(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate294(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4854,7 +5143,7 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "employeeCost" }, message: "must have required property '" + "employeeCost" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema558.properties, key0)) {
+      if (!func3.call(schema582.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "premium", "employerCost", "employeeCost", "deductible", "familyDeductible", "drugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "isHsaEligible", "documents", "services", "shares"] }, message: "must NOT have additional properties" });
       }
     }
@@ -4983,7 +5272,7 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
             if (func0(key1) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key1 });
             }
-            if (!pattern25.test(key1)) {
+            if (!pattern27.test(key1)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key1 });
             }
           } else {
@@ -5000,7 +5289,7 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
             if (data15.length > 2048 && func0(data15) > 2048) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "maxLength", params: { limit: 2048 }, message: "must NOT have more than 2048 characters" });
             }
-            if (!pattern26.test(data15)) {
+            if (!pattern28.test(data15)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "pattern", params: { pattern: "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" + '"' });
             }
           } else {
@@ -5012,8 +5301,8 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.services !== undefined && func3.call(data, "services")) {
-      if (!validate205(data.services, { instancePath: instancePath + "/services", parentData: data, parentDataProperty: "services", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate205.errors : append(vErrors, validate205.errors);
+      if (!validate229(data.services, { instancePath: instancePath + "/services", parentData: data, parentDataProperty: "services", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate229.errors : append(vErrors, validate229.errors);
         errors = vErrors.length;
       }
     }
@@ -5093,10 +5382,10 @@ function validate270(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate270.errors = vErrors;
+  validate294.errors = vErrors;
   return errors === 0;
 }
-function validate1329(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1383(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5119,7 +5408,7 @@ function validate1329(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "disclaimer" }, message: "must have required property '" + "disclaimer" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema549.properties, key0)) {
+      if (!func3.call(schema573.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["kind", "planYear", "source", "employees", "failedTotal", "affordableTotal", "minimumAllowance", "county", "countyName", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"] }, message: "must NOT have additional properties" });
       }
     }
@@ -5129,7 +5418,7 @@ function validate1329(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "small-group" || data0 === "ichra")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "enum", params: { allowedValues: schema549.properties.kind.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "enum", params: { allowedValues: schema573.properties.kind.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
@@ -5144,8 +5433,8 @@ function validate1329(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.source !== undefined && func3.call(data, "source")) {
-      if (!validate133(data.source, { instancePath: instancePath + "/source", parentData: data, parentDataProperty: "source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate133.errors : append(vErrors, validate133.errors);
+      if (!validate157(data.source, { instancePath: instancePath + "/source", parentData: data, parentDataProperty: "source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate157.errors : append(vErrors, validate157.errors);
         errors = vErrors.length;
       }
     }
@@ -5157,13 +5446,13 @@ function validate1329(data, { instancePath = "", parentData, parentDataProperty,
           let data4 = data3[i0];
           if (data4 && typeof data4 == "object" && !Array.isArray(data4)) {
             for (const key1 of Object.keys(data4)) {
-              if (!func3.call(schema549.properties.employees.items.properties, key1)) {
+              if (!func3.call(schema573.properties.employees.items.properties, key1)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0, keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["error", "county", "countyName", "lowestSilver", "plan", "allowance", "employeeCost", "affordableCost", "isAffordable", "minimumAllowance"] }, message: "must NOT have additional properties" });
               }
             }
             if (data4.error !== undefined && func3.call(data4, "error")) {
-              if (!validate149(data4.error, { instancePath: instancePath + "/employees/" + i0 + "/error", parentData: data4, parentDataProperty: "error", rootData, dynamicAnchors })) {
-                vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
+              if (!validate173(data4.error, { instancePath: instancePath + "/employees/" + i0 + "/error", parentData: data4, parentDataProperty: "error", rootData, dynamicAnchors })) {
+                vErrors = vErrors === null ? validate173.errors : append(vErrors, validate173.errors);
                 errors = vErrors.length;
               }
             }
@@ -5176,7 +5465,7 @@ function validate1329(data, { instancePath = "", parentData, parentDataProperty,
                 if (data6.length < 10 && func0(data6) < 5) {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0 + "/county", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
                 }
-                if (!pattern29.test(data6)) {
+                if (!pattern31.test(data6)) {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0 + "/county", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
                 }
               } else {
@@ -5322,7 +5611,7 @@ function validate1329(data, { instancePath = "", parentData, parentDataProperty,
         if (data21.length < 10 && func0(data21) < 5) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
         }
-        if (!pattern29.test(data21)) {
+        if (!pattern31.test(data21)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
         }
       } else {
@@ -5339,8 +5628,8 @@ function validate1329(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data23)) {
         const len1 = data23.length;
         for (let i1 = 0;i1 < len1; i1++) {
-          if (!validate270(data23[i1], { instancePath: instancePath + "/items/" + i1, parentData: data23, parentDataProperty: i1, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate270.errors : append(vErrors, validate270.errors);
+          if (!validate294(data23[i1], { instancePath: instancePath + "/items/" + i1, parentData: data23, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate294.errors : append(vErrors, validate294.errors);
             errors = vErrors.length;
           }
         }
@@ -5417,7 +5706,7 @@ function validate1329(data, { instancePath = "", parentData, parentDataProperty,
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/leftOut/" + i2 + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
                 }
                 if (!(data31 === "needs-zip-code" || data31 === "unknown-rate" || data31 === "no-family-tier" || data31 === "missing-variant" || data31 === "not-for-everyone")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/leftOut/" + i2 + "/reason", keyword: "enum", params: { allowedValues: schema549.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/leftOut/" + i2 + "/reason", keyword: "enum", params: { allowedValues: schema573.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" });
                 }
               }
             } else {
@@ -5455,8 +5744,8 @@ function validate1329(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data33)) {
         const len3 = data33.length;
         for (let i3 = 0;i3 < len3; i3++) {
-          if (!validate149(data33[i3], { instancePath: instancePath + "/assumptions/" + i3, parentData: data33, parentDataProperty: i3, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
+          if (!validate173(data33[i3], { instancePath: instancePath + "/assumptions/" + i3, parentData: data33, parentDataProperty: i3, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate173.errors : append(vErrors, validate173.errors);
             errors = vErrors.length;
           }
         }
@@ -5472,23 +5761,23 @@ function validate1329(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1329.errors = vErrors;
+  validate1383.errors = vErrors;
   return errors === 0;
 }
-function validate1328(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1382(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1329(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1329.errors : append(vErrors, validate1329.errors);
+  if (!validate1383(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1383.errors : append(vErrors, validate1383.errors);
     errors = vErrors.length;
   }
-  validate1328.errors = vErrors;
+  validate1382.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuoteRequest = validate1335;
-var schema534 = { "type": "object", "additionalProperties": false, "required": ["kind", "employees"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "org": { "$ref": "#/$defs/Org" }, "employees": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/GroupEmployee" } } }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "contribution": { "type": "object", "additionalProperties": false, "properties": { "employee": { "$ref": "#/$defs/Contribution" }, "dependents": { "$ref": "#/$defs/Contribution" } } }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 1000 }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "include": { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["shares"] } } }, "allowance": { "$ref": "#/$defs/MonthlyPrice" } } };
-var schema537 = { "type": "object", "additionalProperties": false, "properties": { "people": { "type": "array", "maxItems": 50, "if": { "minItems": 51 }, "else": { "items": { "type": "object", "additionalProperties": false, "properties": { "age": { "type": "number" }, "usesTobacco": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] } } } } }, "county": { "type": "string", "maxLength": 64 }, "zipCode": { "type": "string", "maxLength": 64 }, "income": { "type": "number" }, "allowance": { "type": "number" } } };
-function validate257(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGroupQuoteRequest = validate1389;
+var schema558 = { "type": "object", "additionalProperties": false, "required": ["kind", "employees"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "org": { "$ref": "#/$defs/Org" }, "employees": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/GroupEmployee" } } }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "contribution": { "type": "object", "additionalProperties": false, "properties": { "employee": { "$ref": "#/$defs/Contribution" }, "dependents": { "$ref": "#/$defs/Contribution" } } }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 1000 }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "include": { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["shares"] } } }, "allowance": { "$ref": "#/$defs/MonthlyPrice" } } };
+var schema561 = { "type": "object", "additionalProperties": false, "properties": { "people": { "type": "array", "maxItems": 50, "if": { "minItems": 51 }, "else": { "items": { "type": "object", "additionalProperties": false, "properties": { "age": { "type": "number" }, "usesTobacco": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] } } } } }, "county": { "type": "string", "maxLength": 64 }, "zipCode": { "type": "string", "maxLength": 64 }, "income": { "type": "number" }, "allowance": { "type": "number" } } };
+function validate281(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5526,16 +5815,16 @@ function validate257(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate257.errors = vErrors;
+  validate281.errors = vErrors;
   return errors === 0;
 }
-var schema324 = { "type": "object", "additionalProperties": false, "properties": { "metalLevel": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/Words" } } }, "planType": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/Words" } } }, "issuer": { "type": "array", "maxItems": 50, "if": { "minItems": 51 }, "else": { "items": { "$ref": "#/$defs/Words" } } }, "objectId": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "deductibleMax": { "$ref": "#/$defs/Dollars" }, "netPremiumMax": { "$ref": "#/$defs/Dollars" }, "isHsaEligible": { "type": "boolean" }, "isStandardized": { "type": "boolean" }, "hasChildDental": { "type": "boolean" }, "hasAdultDental": { "type": "boolean" }, "coversDrugs": { "type": "boolean" } } };
-function validate166(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema348 = { "type": "object", "additionalProperties": false, "properties": { "metalLevel": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/Words" } } }, "planType": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/Words" } } }, "issuer": { "type": "array", "maxItems": 50, "if": { "minItems": 51 }, "else": { "items": { "$ref": "#/$defs/Words" } } }, "objectId": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "deductibleMax": { "$ref": "#/$defs/Dollars" }, "netPremiumMax": { "$ref": "#/$defs/Dollars" }, "isHsaEligible": { "type": "boolean" }, "isStandardized": { "type": "boolean" }, "hasChildDental": { "type": "boolean" }, "hasAdultDental": { "type": "boolean" }, "coversDrugs": { "type": "boolean" } } };
+function validate190(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema324.properties, key0)) {
+      if (!func3.call(schema348.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["metalLevel", "planType", "issuer", "objectId", "deductibleMax", "netPremiumMax", "isHsaEligible", "isStandardized", "hasChildDental", "hasAdultDental", "coversDrugs"] }, message: "must NOT have additional properties" });
       }
     }
@@ -5571,7 +5860,7 @@ function validate166(data, { instancePath = "", parentData, parentDataProperty, 
               if (data1.length < 2 && func0(data1) < 1) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel/" + i0, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
               }
-              if (!pattern5.test(data1)) {
+              if (!pattern7.test(data1)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel/" + i0, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
               }
             } else {
@@ -5625,7 +5914,7 @@ function validate166(data, { instancePath = "", parentData, parentDataProperty, 
               if (data3.length < 2 && func0(data3) < 1) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType/" + i1, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
               }
-              if (!pattern5.test(data3)) {
+              if (!pattern7.test(data3)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType/" + i1, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
               }
             } else {
@@ -5679,7 +5968,7 @@ function validate166(data, { instancePath = "", parentData, parentDataProperty, 
               if (data5.length < 2 && func0(data5) < 1) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer/" + i2, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
               }
-              if (!pattern5.test(data5)) {
+              if (!pattern7.test(data5)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer/" + i2, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
               }
             } else {
@@ -5803,10 +6092,10 @@ function validate166(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate166.errors = vErrors;
+  validate190.errors = vErrors;
   return errors === 0;
 }
-function validate1336(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1390(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5817,7 +6106,7 @@ function validate1336(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "employees" }, message: "must have required property '" + "employees" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema534.properties, key0)) {
+      if (!func3.call(schema558.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["kind", "planYear", "effectiveDate", "org", "employees", "county", "zipCode", "contribution", "exchange", "filter", "offset", "limit", "services", "include", "allowance"] }, message: "must NOT have additional properties" });
       }
     }
@@ -5827,7 +6116,7 @@ function validate1336(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "small-group" || data0 === "ichra")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "enum", params: { allowedValues: schema534.properties.kind.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/kind", keyword: "enum", params: { allowedValues: schema558.properties.kind.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
@@ -5847,7 +6136,7 @@ function validate1336(data, { instancePath = "", parentData, parentDataProperty,
     if (data.effectiveDate !== undefined && func3.call(data, "effectiveDate")) {
       let data2 = data.effectiveDate;
       if (typeof data2 === "string") {
-        if (!pattern17.test(data2)) {
+        if (!pattern19.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/effectiveDate", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -5863,7 +6152,7 @@ function validate1336(data, { instancePath = "", parentData, parentDataProperty,
         if (data3.length < 2 && func0(data3) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data3)) {
+        if (!pattern7.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -5949,7 +6238,7 @@ function validate1336(data, { instancePath = "", parentData, parentDataProperty,
                             errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", keyword: "type", params: { type: "string" }, message: "must be string" });
                           }
                           if (!(data10 === "self" || data10 === "spouse" || data10 === "dependent")) {
-                            errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", keyword: "enum", params: { allowedValues: schema537.properties.people.else.items.properties.relationship.enum }, message: "must be equal to one of the allowed values" });
+                            errors = (vErrors ??= []).push({ instancePath: instancePath + "/employees/" + i0 + "/people/" + i1 + "/relationship", keyword: "enum", params: { allowedValues: schema561.properties.people.else.items.properties.relationship.enum }, message: "must be equal to one of the allowed values" });
                           }
                         }
                       } else {
@@ -6034,7 +6323,7 @@ function validate1336(data, { instancePath = "", parentData, parentDataProperty,
         if (data15.length < 10 && func0(data15) < 5) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
         }
-        if (!pattern29.test(data15)) {
+        if (!pattern31.test(data15)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
         }
       } else {
@@ -6050,7 +6339,7 @@ function validate1336(data, { instancePath = "", parentData, parentDataProperty,
         if (data16.length < 10 && func0(data16) < 5) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCode", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
         }
-        if (!pattern29.test(data16)) {
+        if (!pattern31.test(data16)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCode", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
         }
       } else {
@@ -6066,14 +6355,14 @@ function validate1336(data, { instancePath = "", parentData, parentDataProperty,
           }
         }
         if (data17.employee !== undefined && func3.call(data17, "employee")) {
-          if (!validate257(data17.employee, { instancePath: instancePath + "/contribution/employee", parentData: data17, parentDataProperty: "employee", rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate257.errors : append(vErrors, validate257.errors);
+          if (!validate281(data17.employee, { instancePath: instancePath + "/contribution/employee", parentData: data17, parentDataProperty: "employee", rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate281.errors : append(vErrors, validate281.errors);
             errors = vErrors.length;
           }
         }
         if (data17.dependents !== undefined && func3.call(data17, "dependents")) {
-          if (!validate257(data17.dependents, { instancePath: instancePath + "/contribution/dependents", parentData: data17, parentDataProperty: "dependents", rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate257.errors : append(vErrors, validate257.errors);
+          if (!validate281(data17.dependents, { instancePath: instancePath + "/contribution/dependents", parentData: data17, parentDataProperty: "dependents", rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate281.errors : append(vErrors, validate281.errors);
             errors = vErrors.length;
           }
         }
@@ -6087,12 +6376,12 @@ function validate1336(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/exchange", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data20 === "on" || data20 === "off" || data20 === "any")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/exchange", keyword: "enum", params: { allowedValues: schema534.properties.exchange.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/exchange", keyword: "enum", params: { allowedValues: schema558.properties.exchange.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate166(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate166.errors : append(vErrors, validate166.errors);
+      if (!validate190(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate190.errors : append(vErrors, validate190.errors);
         errors = vErrors.length;
       }
     }
@@ -6153,7 +6442,7 @@ function validate1336(data, { instancePath = "", parentData, parentDataProperty,
               if (data25.length > 64 && func0(data25) > 64) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/services/" + i2, keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
               }
-              if (!pattern37.test(data25)) {
+              if (!pattern39.test(data25)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/services/" + i2, keyword: "pattern", params: { pattern: "^[a-z0-9][a-z0-9-]*$" }, message: 'must match pattern "' + "^[a-z0-9][a-z0-9-]*$" + '"' });
               }
             } else {
@@ -6204,7 +6493,7 @@ function validate1336(data, { instancePath = "", parentData, parentDataProperty,
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/include/" + i3, keyword: "type", params: { type: "string" }, message: "must be string" });
             }
             if (!(data27 === "shares")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/include/" + i3, keyword: "enum", params: { allowedValues: schema534.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/include/" + i3, keyword: "enum", params: { allowedValues: schema558.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" });
             }
           }
         }
@@ -6238,22 +6527,22 @@ function validate1336(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1336.errors = vErrors;
+  validate1390.errors = vErrors;
   return errors === 0;
 }
-function validate1335(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1389(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1336(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1336.errors : append(vErrors, validate1336.errors);
+  if (!validate1390(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1390.errors : append(vErrors, validate1390.errors);
     errors = vErrors.length;
   }
-  validate1335.errors = vErrors;
+  validate1389.errors = vErrors;
   return errors === 0;
 }
-var checkHeaderText = validate1341;
+var checkHeaderText = validate1395;
 var pattern2 = new RegExp("^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$", "u");
-function validate1341(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1395(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -6266,11 +6555,11 @@ function validate1341(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1341.errors = vErrors;
+  validate1395.errors = vErrors;
   return errors === 0;
 }
-var checkHealth = validate1342;
-function validate1342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkHealth = validate1396;
+function validate1396(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6294,11 +6583,11 @@ function validate1342(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1342.errors = vErrors;
+  validate1396.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyKey = validate1263;
-function validate1263(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyKey = validate1312;
+function validate1312(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -6311,11 +6600,11 @@ function validate1263(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1263.errors = vErrors;
+  validate1312.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyReplayed = validate1264;
-function validate1264(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyReplayed = validate1313;
+function validate1313(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
@@ -6324,26 +6613,26 @@ function validate1264(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== true) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: true }, message: "must be equal to constant" });
   }
-  validate1264.errors = vErrors;
+  validate1313.errors = vErrors;
   return errors === 0;
 }
-var checkImportPlansQueryExisting = validate1265;
-var schema1274 = { "type": "string", "enum": ["keep", "replace"] };
-function validate1265(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkImportPlansQueryExisting = validate1314;
+var schema1323 = { "type": "string", "enum": ["keep", "replace"] };
+function validate1314(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "keep" || data === "replace")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1274.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1323.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1265.errors = vErrors;
+  validate1314.errors = vErrors;
   return errors === 0;
 }
-var checkIndexing = validate1343;
-var schema250 = { "type": "object", "additionalProperties": false, "required": ["objectId", "committed", "searchable", "state"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "committed": { "type": "integer", "minimum": 1 }, "searchable": { "type": "integer", "minimum": 0 }, "state": { "type": "string", "enum": ["pending", "searchable", "failed"] }, "reason": { "type": "string" }, "timeline": { "$ref": "#/$defs/Timeline" }, "traceId": { "type": "string", "pattern": "^[0-9a-f]{32}$" } } };
-function validate1344(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIndexing = validate1397;
+var schema273 = { "type": "object", "additionalProperties": false, "required": ["objectId", "committed", "searchable", "state"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "committed": { "type": "integer", "minimum": 1 }, "searchable": { "type": "integer", "minimum": 0 }, "state": { "type": "string", "enum": ["pending", "searchable", "failed"] }, "reason": { "type": "string" }, "timeline": { "$ref": "#/$defs/Timeline" }, "traceId": { "type": "string", "pattern": "^[0-9a-f]{32}$" } } };
+function validate1398(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6408,7 +6697,7 @@ function validate1344(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data3 === "pending" || data3 === "searchable" || data3 === "failed")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema250.properties.state.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema273.properties.state.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -6481,7 +6770,7 @@ function validate1344(data, { instancePath = "", parentData, parentDataProperty,
     if (data.traceId !== undefined && func3.call(data, "traceId")) {
       let data11 = data.traceId;
       if (typeof data11 === "string") {
-        if (!pattern100.test(data11)) {
+        if (!pattern108.test(data11)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/traceId", keyword: "pattern", params: { pattern: "^[0-9a-f]{32}$" }, message: 'must match pattern "' + "^[0-9a-f]{32}$" + '"' });
         }
       } else {
@@ -6491,37 +6780,37 @@ function validate1344(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1344.errors = vErrors;
+  validate1398.errors = vErrors;
   return errors === 0;
 }
-function validate1343(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1397(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1344(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1344.errors : append(vErrors, validate1344.errors);
+  if (!validate1398(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1398.errors : append(vErrors, validate1398.errors);
     errors = vErrors.length;
   }
-  validate1343.errors = vErrors;
+  validate1397.errors = vErrors;
   return errors === 0;
 }
-var checkIndexingState = validate1266;
-var schema1275 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
-function validate1266(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIndexingState = validate1315;
+var schema1324 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
+function validate1315(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "pending" || data === "searchable" || data === "failed")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1275.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1324.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1266.errors = vErrors;
+  validate1315.errors = vErrors;
   return errors === 0;
 }
-var checkJsonPatch = validate1346;
-var schema209 = { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "anyOf": [{ "title": "add, replace or test", "type": "object", "required": ["op", "path", "value"], "properties": { "op": { "type": "string", "enum": ["add", "replace", "test"] }, "path": { "$ref": "#/$defs/JsonPointer" }, "value": {} } }, { "title": "remove", "type": "object", "required": ["op", "path"], "properties": { "op": { "type": "string", "const": "remove" }, "path": { "$ref": "#/$defs/JsonPointer" } } }, { "title": "move or copy", "type": "object", "required": ["op", "from", "path"], "properties": { "op": { "type": "string", "enum": ["move", "copy"] }, "from": { "$ref": "#/$defs/JsonPointer" }, "path": { "$ref": "#/$defs/JsonPointer" } } }] } } };
-var pattern83 = new RegExp("^(?:/(?:[^~/]|~[01])*)*$", "u");
-function validate1347(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkJsonPatch = validate1400;
+var schema212 = { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "anyOf": [{ "title": "add, replace or test", "type": "object", "required": ["op", "path", "value"], "properties": { "op": { "type": "string", "enum": ["add", "replace", "test"] }, "path": { "$ref": "#/$defs/JsonPointer" }, "value": {} } }, { "title": "remove", "type": "object", "required": ["op", "path"], "properties": { "op": { "type": "string", "const": "remove" }, "path": { "$ref": "#/$defs/JsonPointer" } } }, { "title": "move or copy", "type": "object", "required": ["op", "from", "path"], "properties": { "op": { "type": "string", "enum": ["move", "copy"] }, "from": { "$ref": "#/$defs/JsonPointer" }, "path": { "$ref": "#/$defs/JsonPointer" } } }] } } };
+var pattern85 = new RegExp("^(?:/(?:[^~/]|~[01])*)*$", "u");
+function validate1401(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -6567,7 +6856,7 @@ function validate1347(data, { instancePath = "", parentData, parentDataProperty,
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/op", keyword: "type", params: { type: "string" }, message: "must be string" });
             }
             if (!(data1 === "add" || data1 === "replace" || data1 === "test")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/op", keyword: "enum", params: { allowedValues: schema209.else.items.anyOf[0].properties.op.enum }, message: "must be equal to one of the allowed values" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/op", keyword: "enum", params: { allowedValues: schema212.else.items.anyOf[0].properties.op.enum }, message: "must be equal to one of the allowed values" });
             }
           }
           if (data0.path !== undefined && func3.call(data0, "path")) {
@@ -6576,7 +6865,7 @@ function validate1347(data, { instancePath = "", parentData, parentDataProperty,
               if (data2.length > 4096 && func0(data2) > 4096) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/path", keyword: "maxLength", params: { limit: 4096 }, message: "must NOT have more than 4096 characters" });
               }
-              if (!pattern83.test(data2)) {
+              if (!pattern85.test(data2)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/path", keyword: "pattern", params: { pattern: "^(?:/(?:[^~/]|~[01])*)*$" }, message: 'must match pattern "' + "^(?:/(?:[^~/]|~[01])*)*$" + '"' });
               }
             } else {
@@ -6612,7 +6901,7 @@ function validate1347(data, { instancePath = "", parentData, parentDataProperty,
               if (data4.length > 4096 && func0(data4) > 4096) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/path", keyword: "maxLength", params: { limit: 4096 }, message: "must NOT have more than 4096 characters" });
               }
-              if (!pattern83.test(data4)) {
+              if (!pattern85.test(data4)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/path", keyword: "pattern", params: { pattern: "^(?:/(?:[^~/]|~[01])*)*$" }, message: 'must match pattern "' + "^(?:/(?:[^~/]|~[01])*)*$" + '"' });
               }
             } else {
@@ -6642,7 +6931,7 @@ function validate1347(data, { instancePath = "", parentData, parentDataProperty,
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/op", keyword: "type", params: { type: "string" }, message: "must be string" });
             }
             if (!(data5 === "move" || data5 === "copy")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/op", keyword: "enum", params: { allowedValues: schema209.else.items.anyOf[2].properties.op.enum }, message: "must be equal to one of the allowed values" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/op", keyword: "enum", params: { allowedValues: schema212.else.items.anyOf[2].properties.op.enum }, message: "must be equal to one of the allowed values" });
             }
           }
           if (data0.from !== undefined && func3.call(data0, "from")) {
@@ -6651,7 +6940,7 @@ function validate1347(data, { instancePath = "", parentData, parentDataProperty,
               if (data6.length > 4096 && func0(data6) > 4096) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/from", keyword: "maxLength", params: { limit: 4096 }, message: "must NOT have more than 4096 characters" });
               }
-              if (!pattern83.test(data6)) {
+              if (!pattern85.test(data6)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/from", keyword: "pattern", params: { pattern: "^(?:/(?:[^~/]|~[01])*)*$" }, message: 'must match pattern "' + "^(?:/(?:[^~/]|~[01])*)*$" + '"' });
               }
             } else {
@@ -6664,7 +6953,7 @@ function validate1347(data, { instancePath = "", parentData, parentDataProperty,
               if (data7.length > 4096 && func0(data7) > 4096) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/path", keyword: "maxLength", params: { limit: 4096 }, message: "must NOT have more than 4096 characters" });
               }
-              if (!pattern83.test(data7)) {
+              if (!pattern85.test(data7)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0 + "/path", keyword: "pattern", params: { pattern: "^(?:/(?:[^~/]|~[01])*)*$" }, message: 'must match pattern "' + "^(?:/(?:[^~/]|~[01])*)*$" + '"' });
               }
             } else {
@@ -6678,7 +6967,7 @@ function validate1347(data, { instancePath = "", parentData, parentDataProperty,
         valid3 = valid3 || _valid3;
         const _mark3 = errors;
         if (!valid3) {
-          const _chosen0 = func91(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2, _mark3]);
+          const _chosen0 = func92(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2, _mark3]);
           errors = _errs5;
           if (vErrors !== null) {
             if (_errs5) {
@@ -6718,21 +7007,21 @@ function validate1347(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1347.errors = vErrors;
+  validate1401.errors = vErrors;
   return errors === 0;
 }
-function validate1346(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1400(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1347(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1347.errors : append(vErrors, validate1347.errors);
+  if (!validate1401(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1401.errors : append(vErrors, validate1401.errors);
     errors = vErrors.length;
   }
-  validate1346.errors = vErrors;
+  validate1400.errors = vErrors;
   return errors === 0;
 }
-var checkLimit = validate1267;
-function validate1267(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkLimit = validate1316;
+function validate1316(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -6746,11 +7035,11 @@ function validate1267(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1267.errors = vErrors;
+  validate1316.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAge = validate1268;
-function validate1268(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAge = validate1317;
+function validate1317(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -6802,12 +7091,12 @@ function validate1268(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1268.errors = vErrors;
+  validate1317.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAttribute = validate1269;
-var pattern340 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
-function validate1269(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAttribute = validate1318;
+var pattern354 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
+function validate1318(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -6840,7 +7129,7 @@ function validate1269(data, { instancePath = "", parentData, parentDataProperty,
           if (data0.length < 6 && func0(data0) < 3) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "minLength", params: { limit: 3 }, message: "must NOT have fewer than 3 characters" });
           }
-          if (!pattern340.test(data0)) {
+          if (!pattern354.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" + '"' });
           }
         } else {
@@ -6861,12 +7150,12 @@ function validate1269(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1269.errors = vErrors;
+  validate1318.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryFacets = validate1270;
-var schema1279 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
-function validate1270(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryFacets = validate1319;
+var schema1328 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
+function validate1319(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -6896,7 +7185,7 @@ function validate1270(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "planYear" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "issuer" || data0 === "planType")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1279.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1328.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -6913,12 +7202,12 @@ function validate1270(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1270.errors = vErrors;
+  validate1319.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryInclude = validate1271;
-var schema1280 = { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string", "enum": ["plan", "total", "meant"] } } };
-function validate1271(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryInclude = validate1320;
+var schema1329 = { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string", "enum": ["plan", "total", "meant"] } } };
+function validate1320(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -6948,7 +7237,7 @@ function validate1271(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "plan" || data0 === "total" || data0 === "meant")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1280.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1329.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -6965,11 +7254,11 @@ function validate1271(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1271.errors = vErrors;
+  validate1320.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMarket = validate1272;
-function validate1272(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMarket = validate1321;
+function validate1321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7002,7 +7291,7 @@ function validate1272(data, { instancePath = "", parentData, parentDataProperty,
           if (data0.length < 2 && func0(data0) < 1) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
           }
-          if (!pattern5.test(data0)) {
+          if (!pattern7.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
           }
         } else {
@@ -7023,11 +7312,11 @@ function validate1272(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1272.errors = vErrors;
+  validate1321.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMetalLevel = validate1273;
-function validate1273(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMetalLevel = validate1322;
+function validate1322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7060,7 +7349,7 @@ function validate1273(data, { instancePath = "", parentData, parentDataProperty,
           if (data0.length < 2 && func0(data0) < 1) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
           }
-          if (!pattern5.test(data0)) {
+          if (!pattern7.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
           }
         } else {
@@ -7081,11 +7370,11 @@ function validate1273(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1273.errors = vErrors;
+  validate1322.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryObjectId = validate1274;
-function validate1274(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryObjectId = validate1323;
+function validate1323(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7139,11 +7428,11 @@ function validate1274(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1274.errors = vErrors;
+  validate1323.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanType = validate1275;
-function validate1275(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanType = validate1324;
+function validate1324(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7156,11 +7445,11 @@ function validate1275(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1275.errors = vErrors;
+  validate1324.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanYear = validate1276;
-function validate1276(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanYear = validate1325;
+function validate1325(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7212,25 +7501,25 @@ function validate1276(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1276.errors = vErrors;
+  validate1325.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQuerySort = validate1277;
-var schema1289 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
-function validate1277(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQuerySort = validate1326;
+var schema1338 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
+function validate1326(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "objectId" || data === "planType" || data === "-planType" || data === "creationDate" || data === "-creationDate" || data === "planName" || data === "-planName" || data === "deductible" || data === "-deductible" || data === "outOfPocketLimit" || data === "-outOfPocketLimit" || data === "serviceCopay" || data === "-serviceCopay" || data === "premium" || data === "yearWithoutCare" || data === "yearWithDiabetes" || data === "yearAtMost")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1289.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1338.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1277.errors = vErrors;
+  validate1326.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryState = validate1278;
-function validate1278(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryState = validate1327;
+function validate1327(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7278,25 +7567,25 @@ function validate1278(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1278.errors = vErrors;
+  validate1327.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryVariant = validate1279;
-var schema1291 = { "type": "string", "enum": ["standard"] };
-function validate1279(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryVariant = validate1328;
+var schema1340 = { "type": "string", "enum": ["standard"] };
+function validate1328(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "standard")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1291.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1340.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1279.errors = vErrors;
+  validate1328.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryZipCode = validate1280;
-function validate1280(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryZipCode = validate1329;
+function validate1329(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7306,17 +7595,17 @@ function validate1280(data, { instancePath = "", parentData, parentDataProperty,
     if (data.length < 10 && func0(data) < 5) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
     }
-    if (!pattern29.test(data)) {
+    if (!pattern31.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1280.errors = vErrors;
+  validate1329.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryAge = validate1281;
-function validate1281(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryAge = validate1330;
+function validate1330(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7330,39 +7619,39 @@ function validate1281(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
     }
   }
-  validate1281.errors = vErrors;
+  validate1330.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryExchange = validate1282;
-var schema1294 = { "type": "string", "enum": ["on", "any"] };
-function validate1282(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryExchange = validate1331;
+var schema1343 = { "type": "string", "enum": ["on", "any"] };
+function validate1331(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "on" || data === "any")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1294.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1343.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1282.errors = vErrors;
+  validate1331.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryMarket = validate1283;
-var schema1295 = { "type": "string", "enum": ["individual", "small-group"] };
-function validate1283(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryMarket = validate1332;
+var schema1344 = { "type": "string", "enum": ["individual", "small-group"] };
+function validate1332(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "individual" || data === "small-group")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1295.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1344.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1283.errors = vErrors;
+  validate1332.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryQuarter = validate1284;
-function validate1284(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryQuarter = validate1333;
+function validate1333(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7376,11 +7665,11 @@ function validate1284(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1284.errors = vErrors;
+  validate1333.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryWhatIfPercent = validate1285;
-function validate1285(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryWhatIfPercent = validate1334;
+function validate1334(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -7393,12 +7682,12 @@ function validate1285(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate1285.errors = vErrors;
+  validate1334.errors = vErrors;
   return errors === 0;
 }
-var checkLocation = validate1286;
+var checkLocation = validate1335;
 var formats2 = /^(?:[a-z][a-z0-9+\-.]*:)?(?:\/?\/(?:(?:[a-z0-9\-._~!$&'()*+,;=:]|%[0-9a-f]{2})*@)?(?:\[(?:(?:(?:(?:[0-9a-f]{1,4}:){6}|::(?:[0-9a-f]{1,4}:){5}|(?:[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){4}|(?:(?:[0-9a-f]{1,4}:){0,1}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){3}|(?:(?:[0-9a-f]{1,4}:){0,2}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){2}|(?:(?:[0-9a-f]{1,4}:){0,3}[0-9a-f]{1,4})?::[0-9a-f]{1,4}:|(?:(?:[0-9a-f]{1,4}:){0,4}[0-9a-f]{1,4})?::)(?:[0-9a-f]{1,4}:[0-9a-f]{1,4}|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?))|(?:(?:[0-9a-f]{1,4}:){0,5}[0-9a-f]{1,4})?::[0-9a-f]{1,4}|(?:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4})?::)|[Vv][0-9a-f]+\.[a-z0-9\-._~!$&'()*+,;=:]+)\]|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?)|(?:[a-z0-9\-._~!$&'"()*+,;=]|%[0-9a-f]{2})*)(?::\d*)?(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*|\/(?:(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?|(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?(?:\?(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?(?:#(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?$/i;
-function validate1286(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1335(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7408,18 +7697,138 @@ function validate1286(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1286.errors = vErrors;
+  validate1335.errors = vErrors;
   return errors === 0;
 }
-var checkMarketDeclaration = validate1349;
-var schema258 = { "type": "object", "additionalProperties": false, "properties": { "benchmarkPlans": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["kind", "objectIds"], "properties": { "kind": { "type": "string", "enum": ["silver", "dental"] }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "objectIds": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } } } } } }, "zipCodes": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["zipCode", "counties"], "properties": { "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } } } } } }, "crosswalk": { "type": "array", "maxItems": 20000, "if": { "minItems": 20001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["from"], "properties": { "from": { "type": "string", "minLength": 1, "maxLength": 64 }, "to": { "type": "string", "minLength": 1, "maxLength": 64 }, "ageOffTo": { "type": "string", "minLength": 1, "maxLength": 64 }, "reason": { "type": "integer", "minimum": 0, "maximum": 99 }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "zipCodes": { "type": "array", "minItems": 1, "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" } } } } } } }, "sources": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["source"], "properties": { "source": { "$ref": "#/$defs/PlanSource" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "fingerprints": { "type": "array", "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "type": "integer", "minimum": 0, "maximum": 4294967295 } } } } } } } } };
-function validate1350(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkManifest = validate1403;
+function validate1404(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.items === undefined || !func3.call(data, "items")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "items" || key0 === "cursor")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["items", "cursor"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.items !== undefined && func3.call(data, "items")) {
+      let data0 = data.items;
+      const _errs4 = errors;
+      let valid1 = true;
+      const _errs5 = errors;
+      if (Array.isArray(data0)) {
+        if (data0.length < 1001) {
+          errors = (vErrors ??= []).push({});
+        }
+      }
+      var _valid0 = _errs5 === errors;
+      errors = _errs4;
+      if (vErrors !== null) {
+        if (_errs4) {
+          vErrors.length = _errs4;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs6 = errors;
+        if (Array.isArray(data0)) {
+          const len0 = data0.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            let data1 = data0[i0];
+            if (data1 && typeof data1 == "object" && !Array.isArray(data1)) {
+              if (data1.objectId === undefined || !func3.call(data1, "objectId")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0, keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" });
+              }
+              if (data1.revision === undefined || !func3.call(data1, "revision")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0, keyword: "required", params: { missingProperty: "revision" }, message: "must have required property '" + "revision" + "'" });
+              }
+              for (const key1 of Object.keys(data1)) {
+                if (!(key1 === "objectId" || key1 === "revision")) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0, keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["objectId", "revision"] }, message: "must NOT have additional properties" });
+                }
+              }
+              if (data1.objectId !== undefined && func3.call(data1, "objectId")) {
+                let data2 = data1.objectId;
+                if (typeof data2 === "string") {
+                  if (data2.length > 128 && func0(data2) > 128) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/objectId", keyword: "maxLength", params: { limit: 128 }, message: "must NOT have more than 128 characters" });
+                  }
+                  if (data2.length < 2 && func0(data2) < 1) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/objectId", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+                  }
+                  if (!pattern0.test(data2)) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/objectId", keyword: "pattern", params: { pattern: "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" }, message: 'must match pattern "' + "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" + '"' });
+                  }
+                } else {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/objectId", keyword: "type", params: { type: "string" }, message: "must be string" });
+                }
+              }
+              if (data1.revision !== undefined && func3.call(data1, "revision")) {
+                let data3 = data1.revision;
+                if (!(typeof data3 == "number" && (!(data3 % 1) && !isNaN(data3)) && isFinite(data3))) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/revision", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+                }
+                if (typeof data3 == "number" && isFinite(data3)) {
+                  if (data3 > 9007199254740991 || isNaN(data3)) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/revision", keyword: "maximum", params: { comparison: "<=", limit: 9007199254740991 }, message: "must be <= 9007199254740991" });
+                  }
+                  if (data3 < 1 || isNaN(data3)) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0 + "/revision", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
+                  }
+                }
+              }
+            } else {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/items/" + i0, keyword: "type", params: { type: "object" }, message: "must be object" });
+            }
+          }
+        }
+        var _valid0 = _errs6 === errors;
+        valid1 = _valid0;
+      }
+      if (!valid1) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+      }
+      if (Array.isArray(data0)) {
+        if (data0.length > 1000) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+    if (data.cursor !== undefined && func3.call(data, "cursor")) {
+      if (typeof data.cursor !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/cursor", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate1404.errors = vErrors;
+  return errors === 0;
+}
+function validate1403(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1404(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1404.errors : append(vErrors, validate1404.errors);
+    errors = vErrors.length;
+  }
+  validate1403.errors = vErrors;
+  return errors === 0;
+}
+var checkMarketDeclaration = validate1406;
+var schema281 = { "type": "object", "additionalProperties": false, "properties": { "benchmarkPlans": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["kind", "objectIds"], "properties": { "kind": { "type": "string", "enum": ["silver", "dental"] }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "objectIds": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } } } } } }, "optionalPlans": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "zipCodes": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["zipCode", "counties"], "properties": { "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } } } } } }, "crosswalk": { "type": "array", "maxItems": 20000, "if": { "minItems": 20001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["from"], "properties": { "from": { "type": "string", "minLength": 1, "maxLength": 64 }, "to": { "type": "string", "minLength": 1, "maxLength": 64 }, "ageOffTo": { "type": "string", "minLength": 1, "maxLength": 64 }, "reason": { "type": "integer", "minimum": 0, "maximum": 99 }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "zipCodes": { "type": "array", "minItems": 1, "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" } } } } } } }, "sources": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["source"], "properties": { "source": { "$ref": "#/$defs/PlanSource" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "fingerprints": { "type": "array", "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "type": "integer", "minimum": 0, "maximum": 4294967295 } } } } } } } } };
+function validate1407(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!(key0 === "benchmarkPlans" || key0 === "zipCodes" || key0 === "crosswalk" || key0 === "sources")) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["benchmarkPlans", "zipCodes", "crosswalk", "sources"] }, message: "must NOT have additional properties" });
+      if (!(key0 === "benchmarkPlans" || key0 === "optionalPlans" || key0 === "zipCodes" || key0 === "crosswalk" || key0 === "sources")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["benchmarkPlans", "optionalPlans", "zipCodes", "crosswalk", "sources"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.benchmarkPlans !== undefined && func3.call(data, "benchmarkPlans")) {
@@ -7465,7 +7874,7 @@ function validate1350(data, { instancePath = "", parentData, parentDataProperty,
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/benchmarkPlans/" + i0 + "/kind", keyword: "type", params: { type: "string" }, message: "must be string" });
                 }
                 if (!(data2 === "silver" || data2 === "dental")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/benchmarkPlans/" + i0 + "/kind", keyword: "enum", params: { allowedValues: schema258.properties.benchmarkPlans.else.items.properties.kind.enum }, message: "must be equal to one of the allowed values" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/benchmarkPlans/" + i0 + "/kind", keyword: "enum", params: { allowedValues: schema281.properties.benchmarkPlans.else.items.properties.kind.enum }, message: "must be equal to one of the allowed values" });
                 }
               }
               if (data1.counties !== undefined && func3.call(data1, "counties")) {
@@ -7500,7 +7909,7 @@ function validate1350(data, { instancePath = "", parentData, parentDataProperty,
                         if (data4.length < 10 && func0(data4) < 5) {
                           errors = (vErrors ??= []).push({ instancePath: instancePath + "/benchmarkPlans/" + i0 + "/counties/" + i1, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
                         }
-                        if (!pattern29.test(data4)) {
+                        if (!pattern31.test(data4)) {
                           errors = (vErrors ??= []).push({ instancePath: instancePath + "/benchmarkPlans/" + i0 + "/counties/" + i1, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
                         }
                       } else {
@@ -7601,8 +8010,8 @@ function validate1350(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/benchmarkPlans", keyword: "type", params: { type: "array" }, message: "must be array" });
       }
     }
-    if (data.zipCodes !== undefined && func3.call(data, "zipCodes")) {
-      let data7 = data.zipCodes;
+    if (data.optionalPlans !== undefined && func3.call(data, "optionalPlans")) {
+      let data7 = data.optionalPlans;
       const _errs30 = errors;
       let valid13 = true;
       const _errs31 = errors;
@@ -7626,93 +8035,18 @@ function validate1350(data, { instancePath = "", parentData, parentDataProperty,
           const len3 = data7.length;
           for (let i3 = 0;i3 < len3; i3++) {
             let data8 = data7[i3];
-            if (data8 && typeof data8 == "object" && !Array.isArray(data8)) {
-              if (data8.zipCode === undefined || !func3.call(data8, "zipCode")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3, keyword: "required", params: { missingProperty: "zipCode" }, message: "must have required property '" + "zipCode" + "'" });
+            if (typeof data8 === "string") {
+              if (data8.length > 128 && func0(data8) > 128) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/optionalPlans/" + i3, keyword: "maxLength", params: { limit: 128 }, message: "must NOT have more than 128 characters" });
               }
-              if (data8.counties === undefined || !func3.call(data8, "counties")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3, keyword: "required", params: { missingProperty: "counties" }, message: "must have required property '" + "counties" + "'" });
+              if (data8.length < 2 && func0(data8) < 1) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/optionalPlans/" + i3, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
               }
-              for (const key2 of Object.keys(data8)) {
-                if (!(key2 === "zipCode" || key2 === "counties")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3, keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["zipCode", "counties"] }, message: "must NOT have additional properties" });
-                }
-              }
-              if (data8.zipCode !== undefined && func3.call(data8, "zipCode")) {
-                let data9 = data8.zipCode;
-                if (typeof data9 === "string") {
-                  if (data9.length > 5 && func0(data9) > 5) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/zipCode", keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
-                  }
-                  if (data9.length < 10 && func0(data9) < 5) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/zipCode", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
-                  }
-                  if (!pattern29.test(data9)) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/zipCode", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
-                  }
-                } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/zipCode", keyword: "type", params: { type: "string" }, message: "must be string" });
-                }
-              }
-              if (data8.counties !== undefined && func3.call(data8, "counties")) {
-                let data10 = data8.counties;
-                const _errs40 = errors;
-                let valid17 = true;
-                const _errs41 = errors;
-                if (Array.isArray(data10)) {
-                  if (data10.length < 401) {
-                    errors = (vErrors ??= []).push({});
-                  }
-                }
-                var _valid4 = _errs41 === errors;
-                errors = _errs40;
-                if (vErrors !== null) {
-                  if (_errs40) {
-                    vErrors.length = _errs40;
-                  } else {
-                    vErrors = null;
-                  }
-                }
-                if (!_valid4) {
-                  const _errs42 = errors;
-                  if (Array.isArray(data10)) {
-                    const len4 = data10.length;
-                    for (let i4 = 0;i4 < len4; i4++) {
-                      let data11 = data10[i4];
-                      if (typeof data11 === "string") {
-                        if (data11.length > 5 && func0(data11) > 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties/" + i4, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
-                        }
-                        if (data11.length < 10 && func0(data11) < 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties/" + i4, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
-                        }
-                        if (!pattern29.test(data11)) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties/" + i4, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
-                        }
-                      } else {
-                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties/" + i4, keyword: "type", params: { type: "string" }, message: "must be string" });
-                      }
-                    }
-                  }
-                  var _valid4 = _errs42 === errors;
-                  valid17 = _valid4;
-                }
-                if (!valid17) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
-                }
-                if (Array.isArray(data10)) {
-                  if (data10.length > 400) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
-                  }
-                  if (data10.length < 1) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
-                  }
-                } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3 + "/counties", keyword: "type", params: { type: "array" }, message: "must be array" });
-                }
+              if (!pattern0.test(data8)) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/optionalPlans/" + i3, keyword: "pattern", params: { pattern: "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" }, message: 'must match pattern "' + "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" + '"' });
               }
             } else {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i3, keyword: "type", params: { type: "object" }, message: "must be object" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/optionalPlans/" + i3, keyword: "type", params: { type: "string" }, message: "must be string" });
             }
           }
         }
@@ -7720,10 +8054,139 @@ function validate1350(data, { instancePath = "", parentData, parentDataProperty,
         valid13 = _valid3;
       }
       if (!valid13) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/optionalPlans", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
       if (Array.isArray(data7)) {
         if (data7.length > 5000) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/optionalPlans", keyword: "maxItems", params: { limit: 5000 }, message: "must NOT have more than 5000 items" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/optionalPlans", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+    if (data.zipCodes !== undefined && func3.call(data, "zipCodes")) {
+      let data9 = data.zipCodes;
+      const _errs38 = errors;
+      let valid17 = true;
+      const _errs39 = errors;
+      if (Array.isArray(data9)) {
+        if (data9.length < 5001) {
+          errors = (vErrors ??= []).push({});
+        }
+      }
+      var _valid4 = _errs39 === errors;
+      errors = _errs38;
+      if (vErrors !== null) {
+        if (_errs38) {
+          vErrors.length = _errs38;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid4) {
+        const _errs40 = errors;
+        if (Array.isArray(data9)) {
+          const len4 = data9.length;
+          for (let i4 = 0;i4 < len4; i4++) {
+            let data10 = data9[i4];
+            if (data10 && typeof data10 == "object" && !Array.isArray(data10)) {
+              if (data10.zipCode === undefined || !func3.call(data10, "zipCode")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4, keyword: "required", params: { missingProperty: "zipCode" }, message: "must have required property '" + "zipCode" + "'" });
+              }
+              if (data10.counties === undefined || !func3.call(data10, "counties")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4, keyword: "required", params: { missingProperty: "counties" }, message: "must have required property '" + "counties" + "'" });
+              }
+              for (const key2 of Object.keys(data10)) {
+                if (!(key2 === "zipCode" || key2 === "counties")) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4, keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["zipCode", "counties"] }, message: "must NOT have additional properties" });
+                }
+              }
+              if (data10.zipCode !== undefined && func3.call(data10, "zipCode")) {
+                let data11 = data10.zipCode;
+                if (typeof data11 === "string") {
+                  if (data11.length > 5 && func0(data11) > 5) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/zipCode", keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
+                  }
+                  if (data11.length < 10 && func0(data11) < 5) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/zipCode", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
+                  }
+                  if (!pattern31.test(data11)) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/zipCode", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
+                  }
+                } else {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/zipCode", keyword: "type", params: { type: "string" }, message: "must be string" });
+                }
+              }
+              if (data10.counties !== undefined && func3.call(data10, "counties")) {
+                let data12 = data10.counties;
+                const _errs48 = errors;
+                let valid21 = true;
+                const _errs49 = errors;
+                if (Array.isArray(data12)) {
+                  if (data12.length < 401) {
+                    errors = (vErrors ??= []).push({});
+                  }
+                }
+                var _valid5 = _errs49 === errors;
+                errors = _errs48;
+                if (vErrors !== null) {
+                  if (_errs48) {
+                    vErrors.length = _errs48;
+                  } else {
+                    vErrors = null;
+                  }
+                }
+                if (!_valid5) {
+                  const _errs50 = errors;
+                  if (Array.isArray(data12)) {
+                    const len5 = data12.length;
+                    for (let i5 = 0;i5 < len5; i5++) {
+                      let data13 = data12[i5];
+                      if (typeof data13 === "string") {
+                        if (data13.length > 5 && func0(data13) > 5) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties/" + i5, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
+                        }
+                        if (data13.length < 10 && func0(data13) < 5) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties/" + i5, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
+                        }
+                        if (!pattern31.test(data13)) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties/" + i5, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
+                        }
+                      } else {
+                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties/" + i5, keyword: "type", params: { type: "string" }, message: "must be string" });
+                      }
+                    }
+                  }
+                  var _valid5 = _errs50 === errors;
+                  valid21 = _valid5;
+                }
+                if (!valid21) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+                }
+                if (Array.isArray(data12)) {
+                  if (data12.length > 400) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
+                  }
+                  if (data12.length < 1) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
+                  }
+                } else {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4 + "/counties", keyword: "type", params: { type: "array" }, message: "must be array" });
+                }
+              }
+            } else {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes/" + i4, keyword: "type", params: { type: "object" }, message: "must be object" });
+            }
+          }
+        }
+        var _valid4 = _errs40 === errors;
+        valid17 = _valid4;
+      }
+      if (!valid17) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+      }
+      if (Array.isArray(data9)) {
+        if (data9.length > 5000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCodes", keyword: "maxItems", params: { limit: 5000 }, message: "must NOT have more than 5000 items" });
         }
       } else {
@@ -7731,156 +8194,99 @@ function validate1350(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.crosswalk !== undefined && func3.call(data, "crosswalk")) {
-      let data12 = data.crosswalk;
-      const _errs48 = errors;
-      let valid21 = true;
-      const _errs49 = errors;
-      if (Array.isArray(data12)) {
-        if (data12.length < 20001) {
+      let data14 = data.crosswalk;
+      const _errs56 = errors;
+      let valid25 = true;
+      const _errs57 = errors;
+      if (Array.isArray(data14)) {
+        if (data14.length < 20001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid5 = _errs49 === errors;
-      errors = _errs48;
+      var _valid6 = _errs57 === errors;
+      errors = _errs56;
       if (vErrors !== null) {
-        if (_errs48) {
-          vErrors.length = _errs48;
+        if (_errs56) {
+          vErrors.length = _errs56;
         } else {
           vErrors = null;
         }
       }
-      if (!_valid5) {
-        const _errs50 = errors;
-        if (Array.isArray(data12)) {
-          const len5 = data12.length;
-          for (let i5 = 0;i5 < len5; i5++) {
-            let data13 = data12[i5];
-            if (data13 && typeof data13 == "object" && !Array.isArray(data13)) {
-              if (data13.from === undefined || !func3.call(data13, "from")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5, keyword: "required", params: { missingProperty: "from" }, message: "must have required property '" + "from" + "'" });
+      if (!_valid6) {
+        const _errs58 = errors;
+        if (Array.isArray(data14)) {
+          const len6 = data14.length;
+          for (let i6 = 0;i6 < len6; i6++) {
+            let data15 = data14[i6];
+            if (data15 && typeof data15 == "object" && !Array.isArray(data15)) {
+              if (data15.from === undefined || !func3.call(data15, "from")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6, keyword: "required", params: { missingProperty: "from" }, message: "must have required property '" + "from" + "'" });
               }
-              for (const key3 of Object.keys(data13)) {
+              for (const key3 of Object.keys(data15)) {
                 if (!(key3 === "from" || key3 === "to" || key3 === "ageOffTo" || key3 === "reason" || key3 === "counties" || key3 === "zipCodes")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5, keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["from", "to", "ageOffTo", "reason", "counties", "zipCodes"] }, message: "must NOT have additional properties" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6, keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["from", "to", "ageOffTo", "reason", "counties", "zipCodes"] }, message: "must NOT have additional properties" });
                 }
               }
-              if (data13.from !== undefined && func3.call(data13, "from")) {
-                let data14 = data13.from;
-                if (typeof data14 === "string") {
-                  if (data14.length > 64 && func0(data14) > 64) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/from", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
-                  }
-                  if (data14.length < 2 && func0(data14) < 1) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/from", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
-                  }
-                } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/from", keyword: "type", params: { type: "string" }, message: "must be string" });
-                }
-              }
-              if (data13.to !== undefined && func3.call(data13, "to")) {
-                let data15 = data13.to;
-                if (typeof data15 === "string") {
-                  if (data15.length > 64 && func0(data15) > 64) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/to", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
-                  }
-                  if (data15.length < 2 && func0(data15) < 1) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/to", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
-                  }
-                } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/to", keyword: "type", params: { type: "string" }, message: "must be string" });
-                }
-              }
-              if (data13.ageOffTo !== undefined && func3.call(data13, "ageOffTo")) {
-                let data16 = data13.ageOffTo;
+              if (data15.from !== undefined && func3.call(data15, "from")) {
+                let data16 = data15.from;
                 if (typeof data16 === "string") {
                   if (data16.length > 64 && func0(data16) > 64) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/ageOffTo", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/from", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
                   }
                   if (data16.length < 2 && func0(data16) < 1) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/ageOffTo", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/from", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                   }
                 } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/ageOffTo", keyword: "type", params: { type: "string" }, message: "must be string" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/from", keyword: "type", params: { type: "string" }, message: "must be string" });
                 }
               }
-              if (data13.reason !== undefined && func3.call(data13, "reason")) {
-                let data17 = data13.reason;
-                if (!(typeof data17 == "number" && (!(data17 % 1) && !isNaN(data17)) && isFinite(data17))) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/reason", keyword: "type", params: { type: "integer" }, message: "must be integer" });
-                }
-                if (typeof data17 == "number" && isFinite(data17)) {
-                  if (data17 > 99 || isNaN(data17)) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/reason", keyword: "maximum", params: { comparison: "<=", limit: 99 }, message: "must be <= 99" });
+              if (data15.to !== undefined && func3.call(data15, "to")) {
+                let data17 = data15.to;
+                if (typeof data17 === "string") {
+                  if (data17.length > 64 && func0(data17) > 64) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/to", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
                   }
-                  if (data17 < 0 || isNaN(data17)) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/reason", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
-                  }
-                }
-              }
-              if (data13.counties !== undefined && func3.call(data13, "counties")) {
-                let data18 = data13.counties;
-                const _errs64 = errors;
-                let valid25 = true;
-                const _errs65 = errors;
-                if (Array.isArray(data18)) {
-                  if (data18.length < 401) {
-                    errors = (vErrors ??= []).push({});
-                  }
-                }
-                var _valid6 = _errs65 === errors;
-                errors = _errs64;
-                if (vErrors !== null) {
-                  if (_errs64) {
-                    vErrors.length = _errs64;
-                  } else {
-                    vErrors = null;
-                  }
-                }
-                if (!_valid6) {
-                  const _errs66 = errors;
-                  if (Array.isArray(data18)) {
-                    const len6 = data18.length;
-                    for (let i6 = 0;i6 < len6; i6++) {
-                      let data19 = data18[i6];
-                      if (typeof data19 === "string") {
-                        if (data19.length > 5 && func0(data19) > 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties/" + i6, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
-                        }
-                        if (data19.length < 10 && func0(data19) < 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties/" + i6, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
-                        }
-                        if (!pattern29.test(data19)) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties/" + i6, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
-                        }
-                      } else {
-                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties/" + i6, keyword: "type", params: { type: "string" }, message: "must be string" });
-                      }
-                    }
-                  }
-                  var _valid6 = _errs66 === errors;
-                  valid25 = _valid6;
-                }
-                if (!valid25) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
-                }
-                if (Array.isArray(data18)) {
-                  if (data18.length > 400) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
-                  }
-                  if (data18.length < 1) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
+                  if (data17.length < 2 && func0(data17) < 1) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/to", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                   }
                 } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/counties", keyword: "type", params: { type: "array" }, message: "must be array" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/to", keyword: "type", params: { type: "string" }, message: "must be string" });
                 }
               }
-              if (data13.zipCodes !== undefined && func3.call(data13, "zipCodes")) {
-                let data20 = data13.zipCodes;
+              if (data15.ageOffTo !== undefined && func3.call(data15, "ageOffTo")) {
+                let data18 = data15.ageOffTo;
+                if (typeof data18 === "string") {
+                  if (data18.length > 64 && func0(data18) > 64) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/ageOffTo", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
+                  }
+                  if (data18.length < 2 && func0(data18) < 1) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/ageOffTo", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+                  }
+                } else {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/ageOffTo", keyword: "type", params: { type: "string" }, message: "must be string" });
+                }
+              }
+              if (data15.reason !== undefined && func3.call(data15, "reason")) {
+                let data19 = data15.reason;
+                if (!(typeof data19 == "number" && (!(data19 % 1) && !isNaN(data19)) && isFinite(data19))) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/reason", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+                }
+                if (typeof data19 == "number" && isFinite(data19)) {
+                  if (data19 > 99 || isNaN(data19)) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/reason", keyword: "maximum", params: { comparison: "<=", limit: 99 }, message: "must be <= 99" });
+                  }
+                  if (data19 < 0 || isNaN(data19)) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/reason", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+                  }
+                }
+              }
+              if (data15.counties !== undefined && func3.call(data15, "counties")) {
+                let data20 = data15.counties;
                 const _errs72 = errors;
                 let valid29 = true;
                 const _errs73 = errors;
                 if (Array.isArray(data20)) {
-                  if (data20.length < 1001) {
+                  if (data20.length < 401) {
                     errors = (vErrors ??= []).push({});
                   }
                 }
@@ -7901,16 +8307,16 @@ function validate1350(data, { instancePath = "", parentData, parentDataProperty,
                       let data21 = data20[i7];
                       if (typeof data21 === "string") {
                         if (data21.length > 5 && func0(data21) > 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes/" + i7, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties/" + i7, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
                         }
                         if (data21.length < 10 && func0(data21) < 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes/" + i7, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties/" + i7, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
                         }
-                        if (!pattern29.test(data21)) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes/" + i7, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
+                        if (!pattern31.test(data21)) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties/" + i7, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
                         }
                       } else {
-                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes/" + i7, keyword: "type", params: { type: "string" }, message: "must be string" });
+                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties/" + i7, keyword: "type", params: { type: "string" }, message: "must be string" });
                       }
                     }
                   }
@@ -7918,32 +8324,89 @@ function validate1350(data, { instancePath = "", parentData, parentDataProperty,
                   valid29 = _valid7;
                 }
                 if (!valid29) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
                 }
                 if (Array.isArray(data20)) {
-                  if (data20.length > 1000) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
+                  if (data20.length > 400) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
                   }
                   if (data20.length < 1) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
                   }
                 } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5 + "/zipCodes", keyword: "type", params: { type: "array" }, message: "must be array" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/counties", keyword: "type", params: { type: "array" }, message: "must be array" });
+                }
+              }
+              if (data15.zipCodes !== undefined && func3.call(data15, "zipCodes")) {
+                let data22 = data15.zipCodes;
+                const _errs80 = errors;
+                let valid33 = true;
+                const _errs81 = errors;
+                if (Array.isArray(data22)) {
+                  if (data22.length < 1001) {
+                    errors = (vErrors ??= []).push({});
+                  }
+                }
+                var _valid8 = _errs81 === errors;
+                errors = _errs80;
+                if (vErrors !== null) {
+                  if (_errs80) {
+                    vErrors.length = _errs80;
+                  } else {
+                    vErrors = null;
+                  }
+                }
+                if (!_valid8) {
+                  const _errs82 = errors;
+                  if (Array.isArray(data22)) {
+                    const len8 = data22.length;
+                    for (let i8 = 0;i8 < len8; i8++) {
+                      let data23 = data22[i8];
+                      if (typeof data23 === "string") {
+                        if (data23.length > 5 && func0(data23) > 5) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes/" + i8, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
+                        }
+                        if (data23.length < 10 && func0(data23) < 5) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes/" + i8, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
+                        }
+                        if (!pattern31.test(data23)) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes/" + i8, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
+                        }
+                      } else {
+                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes/" + i8, keyword: "type", params: { type: "string" }, message: "must be string" });
+                      }
+                    }
+                  }
+                  var _valid8 = _errs82 === errors;
+                  valid33 = _valid8;
+                }
+                if (!valid33) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+                }
+                if (Array.isArray(data22)) {
+                  if (data22.length > 1000) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes", keyword: "maxItems", params: { limit: 1000 }, message: "must NOT have more than 1000 items" });
+                  }
+                  if (data22.length < 1) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
+                  }
+                } else {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6 + "/zipCodes", keyword: "type", params: { type: "array" }, message: "must be array" });
                 }
               }
             } else {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i5, keyword: "type", params: { type: "object" }, message: "must be object" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk/" + i6, keyword: "type", params: { type: "object" }, message: "must be object" });
             }
           }
         }
-        var _valid5 = _errs50 === errors;
-        valid21 = _valid5;
+        var _valid6 = _errs58 === errors;
+        valid25 = _valid6;
       }
-      if (!valid21) {
+      if (!valid25) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data12)) {
-        if (data12.length > 20000) {
+      if (Array.isArray(data14)) {
+        if (data14.length > 20000) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/crosswalk", keyword: "maxItems", params: { limit: 20000 }, message: "must NOT have more than 20000 items" });
         }
       } else {
@@ -7951,104 +8414,47 @@ function validate1350(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.sources !== undefined && func3.call(data, "sources")) {
-      let data22 = data.sources;
-      const _errs79 = errors;
-      let valid32 = true;
-      const _errs80 = errors;
-      if (Array.isArray(data22)) {
-        if (data22.length < 11) {
+      let data24 = data.sources;
+      const _errs87 = errors;
+      let valid36 = true;
+      const _errs88 = errors;
+      if (Array.isArray(data24)) {
+        if (data24.length < 11) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid8 = _errs80 === errors;
-      errors = _errs79;
+      var _valid9 = _errs88 === errors;
+      errors = _errs87;
       if (vErrors !== null) {
-        if (_errs79) {
-          vErrors.length = _errs79;
+        if (_errs87) {
+          vErrors.length = _errs87;
         } else {
           vErrors = null;
         }
       }
-      if (!_valid8) {
-        const _errs81 = errors;
-        if (Array.isArray(data22)) {
-          const len8 = data22.length;
-          for (let i8 = 0;i8 < len8; i8++) {
-            let data23 = data22[i8];
-            if (data23 && typeof data23 == "object" && !Array.isArray(data23)) {
-              if (data23.source === undefined || !func3.call(data23, "source")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8, keyword: "required", params: { missingProperty: "source" }, message: "must have required property '" + "source" + "'" });
+      if (!_valid9) {
+        const _errs89 = errors;
+        if (Array.isArray(data24)) {
+          const len9 = data24.length;
+          for (let i9 = 0;i9 < len9; i9++) {
+            let data25 = data24[i9];
+            if (data25 && typeof data25 == "object" && !Array.isArray(data25)) {
+              if (data25.source === undefined || !func3.call(data25, "source")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9, keyword: "required", params: { missingProperty: "source" }, message: "must have required property '" + "source" + "'" });
               }
-              for (const key4 of Object.keys(data23)) {
+              for (const key4 of Object.keys(data25)) {
                 if (!(key4 === "source" || key4 === "counties" || key4 === "fingerprints")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8, keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["source", "counties", "fingerprints"] }, message: "must NOT have additional properties" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9, keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["source", "counties", "fingerprints"] }, message: "must NOT have additional properties" });
                 }
               }
-              if (data23.source !== undefined && func3.call(data23, "source")) {
-                if (!validate133(data23.source, { instancePath: instancePath + "/sources/" + i8 + "/source", parentData: data23, parentDataProperty: "source", rootData, dynamicAnchors })) {
-                  vErrors = vErrors === null ? validate133.errors : append(vErrors, validate133.errors);
+              if (data25.source !== undefined && func3.call(data25, "source")) {
+                if (!validate157(data25.source, { instancePath: instancePath + "/sources/" + i9 + "/source", parentData: data25, parentDataProperty: "source", rootData, dynamicAnchors })) {
+                  vErrors = vErrors === null ? validate157.errors : append(vErrors, validate157.errors);
                   errors = vErrors.length;
                 }
               }
-              if (data23.counties !== undefined && func3.call(data23, "counties")) {
-                let data25 = data23.counties;
-                const _errs88 = errors;
-                let valid36 = true;
-                const _errs89 = errors;
-                if (Array.isArray(data25)) {
-                  if (data25.length < 401) {
-                    errors = (vErrors ??= []).push({});
-                  }
-                }
-                var _valid9 = _errs89 === errors;
-                errors = _errs88;
-                if (vErrors !== null) {
-                  if (_errs88) {
-                    vErrors.length = _errs88;
-                  } else {
-                    vErrors = null;
-                  }
-                }
-                if (!_valid9) {
-                  const _errs90 = errors;
-                  if (Array.isArray(data25)) {
-                    const len9 = data25.length;
-                    for (let i9 = 0;i9 < len9; i9++) {
-                      let data26 = data25[i9];
-                      if (typeof data26 === "string") {
-                        if (data26.length > 5 && func0(data26) > 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties/" + i9, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
-                        }
-                        if (data26.length < 10 && func0(data26) < 5) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties/" + i9, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
-                        }
-                        if (!pattern29.test(data26)) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties/" + i9, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
-                        }
-                      } else {
-                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties/" + i9, keyword: "type", params: { type: "string" }, message: "must be string" });
-                      }
-                    }
-                  }
-                  var _valid9 = _errs90 === errors;
-                  valid36 = _valid9;
-                }
-                if (!valid36) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
-                }
-                if (Array.isArray(data25)) {
-                  if (data25.length > 400) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
-                  }
-                  if (data25.length < 1) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
-                  }
-                } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/counties", keyword: "type", params: { type: "array" }, message: "must be array" });
-                }
-              }
-              if (data23.fingerprints !== undefined && func3.call(data23, "fingerprints")) {
-                let data27 = data23.fingerprints;
+              if (data25.counties !== undefined && func3.call(data25, "counties")) {
+                let data27 = data25.counties;
                 const _errs96 = errors;
                 let valid40 = true;
                 const _errs97 = errors;
@@ -8072,16 +8478,18 @@ function validate1350(data, { instancePath = "", parentData, parentDataProperty,
                     const len10 = data27.length;
                     for (let i10 = 0;i10 < len10; i10++) {
                       let data28 = data27[i10];
-                      if (!(typeof data28 == "number" && (!(data28 % 1) && !isNaN(data28)) && isFinite(data28))) {
-                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/fingerprints/" + i10, keyword: "type", params: { type: "integer" }, message: "must be integer" });
-                      }
-                      if (typeof data28 == "number" && isFinite(data28)) {
-                        if (data28 > 4294967295 || isNaN(data28)) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/fingerprints/" + i10, keyword: "maximum", params: { comparison: "<=", limit: 4294967295 }, message: "must be <= 4294967295" });
+                      if (typeof data28 === "string") {
+                        if (data28.length > 5 && func0(data28) > 5) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties/" + i10, keyword: "maxLength", params: { limit: 5 }, message: "must NOT have more than 5 characters" });
                         }
-                        if (data28 < 0 || isNaN(data28)) {
-                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/fingerprints/" + i10, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+                        if (data28.length < 10 && func0(data28) < 5) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties/" + i10, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
                         }
+                        if (!pattern31.test(data28)) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties/" + i10, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
+                        }
+                      } else {
+                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties/" + i10, keyword: "type", params: { type: "string" }, message: "must be string" });
                       }
                     }
                   }
@@ -8089,29 +8497,84 @@ function validate1350(data, { instancePath = "", parentData, parentDataProperty,
                   valid40 = _valid10;
                 }
                 if (!valid40) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/fingerprints", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
                 }
                 if (Array.isArray(data27)) {
                   if (data27.length > 400) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/fingerprints", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
+                  }
+                  if (data27.length < 1) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
                   }
                 } else {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8 + "/fingerprints", keyword: "type", params: { type: "array" }, message: "must be array" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/counties", keyword: "type", params: { type: "array" }, message: "must be array" });
+                }
+              }
+              if (data25.fingerprints !== undefined && func3.call(data25, "fingerprints")) {
+                let data29 = data25.fingerprints;
+                const _errs104 = errors;
+                let valid44 = true;
+                const _errs105 = errors;
+                if (Array.isArray(data29)) {
+                  if (data29.length < 401) {
+                    errors = (vErrors ??= []).push({});
+                  }
+                }
+                var _valid11 = _errs105 === errors;
+                errors = _errs104;
+                if (vErrors !== null) {
+                  if (_errs104) {
+                    vErrors.length = _errs104;
+                  } else {
+                    vErrors = null;
+                  }
+                }
+                if (!_valid11) {
+                  const _errs106 = errors;
+                  if (Array.isArray(data29)) {
+                    const len11 = data29.length;
+                    for (let i11 = 0;i11 < len11; i11++) {
+                      let data30 = data29[i11];
+                      if (!(typeof data30 == "number" && (!(data30 % 1) && !isNaN(data30)) && isFinite(data30))) {
+                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/fingerprints/" + i11, keyword: "type", params: { type: "integer" }, message: "must be integer" });
+                      }
+                      if (typeof data30 == "number" && isFinite(data30)) {
+                        if (data30 > 4294967295 || isNaN(data30)) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/fingerprints/" + i11, keyword: "maximum", params: { comparison: "<=", limit: 4294967295 }, message: "must be <= 4294967295" });
+                        }
+                        if (data30 < 0 || isNaN(data30)) {
+                          errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/fingerprints/" + i11, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+                        }
+                      }
+                    }
+                  }
+                  var _valid11 = _errs106 === errors;
+                  valid44 = _valid11;
+                }
+                if (!valid44) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/fingerprints", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+                }
+                if (Array.isArray(data29)) {
+                  if (data29.length > 400) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/fingerprints", keyword: "maxItems", params: { limit: 400 }, message: "must NOT have more than 400 items" });
+                  }
+                } else {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9 + "/fingerprints", keyword: "type", params: { type: "array" }, message: "must be array" });
                 }
               }
             } else {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i8, keyword: "type", params: { type: "object" }, message: "must be object" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources/" + i9, keyword: "type", params: { type: "object" }, message: "must be object" });
             }
           }
         }
-        var _valid8 = _errs81 === errors;
-        valid32 = _valid8;
+        var _valid9 = _errs89 === errors;
+        valid36 = _valid9;
       }
-      if (!valid32) {
+      if (!valid36) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
       }
-      if (Array.isArray(data22)) {
-        if (data22.length > 10) {
+      if (Array.isArray(data24)) {
+        if (data24.length > 10) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/sources", keyword: "maxItems", params: { limit: 10 }, message: "must NOT have more than 10 items" });
         }
       } else {
@@ -8121,24 +8584,24 @@ function validate1350(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1350.errors = vErrors;
+  validate1407.errors = vErrors;
   return errors === 0;
 }
-function validate1349(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1406(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1350(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1350.errors : append(vErrors, validate1350.errors);
+  if (!validate1407(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1407.errors : append(vErrors, validate1407.errors);
     errors = vErrors.length;
   }
-  validate1349.errors = vErrors;
+  validate1406.errors = vErrors;
   return errors === 0;
 }
-var checkMarketPositions = validate1353;
-var schema287 = { "type": "object", "additionalProperties": false, "required": ["state", "planYear", "market", "age", "ratingAreas", "assumptions", "items"], "properties": { "state": { "type": "string" }, "planYear": { "type": "integer", "format": "int32" }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "quarter": { "type": "integer", "format": "int32" }, "age": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "ratingAreas": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["ratingArea", "counties", "benchmarks"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "benchmarks": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["counties"], "properties": { "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "premium": { "$ref": "#/$defs/Dollars" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "objectId": { "type": "string" } } } } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "items": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "positions"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "variant": { "type": "string" }, "positions": { "type": "array", "items": { "$ref": "#/$defs/AreaPosition" } } } } } } };
-var schema291 = { "type": "string", "enum": ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] };
-var schema294 = { "type": "object", "additionalProperties": false, "required": ["ratingArea", "countyCount", "isWholeArea"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "countyCount": { "type": "integer", "format": "int32" }, "isWholeArea": { "type": "boolean" }, "premium": { "$ref": "#/$defs/Dollars" }, "noPremium": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] }, "rank": { "type": "integer", "format": "int32" }, "rankedCount": { "type": "integer", "format": "int32" }, "unpricedCount": { "type": "integer", "format": "int32" }, "aboveLowest": { "$ref": "#/$defs/Dollars" }, "aboveBenchmark": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "type": "number" }, "max": { "type": "number" } } }, "noBenchmark": { "$ref": "#/$defs/NoBenchmarkReason" }, "previous": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "change": { "type": "number" }, "changePercent": { "type": "number" } } } } } };
-function validate151(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMarketPositions = validate1410;
+var schema311 = { "type": "object", "additionalProperties": false, "required": ["state", "planYear", "market", "age", "ratingAreas", "assumptions", "items"], "properties": { "state": { "type": "string" }, "planYear": { "type": "integer", "format": "int32" }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "quarter": { "type": "integer", "format": "int32" }, "age": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "ratingAreas": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["ratingArea", "counties", "benchmarks"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "benchmarks": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["counties"], "properties": { "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "premium": { "$ref": "#/$defs/Dollars" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "objectId": { "type": "string" } } } } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "items": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "positions"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "variant": { "type": "string" }, "positions": { "type": "array", "items": { "$ref": "#/$defs/AreaPosition" } } } } } } };
+var schema315 = { "type": "string", "enum": ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] };
+var schema318 = { "type": "object", "additionalProperties": false, "required": ["ratingArea", "countyCount", "isWholeArea"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "countyCount": { "type": "integer", "format": "int32" }, "isWholeArea": { "type": "boolean" }, "premium": { "$ref": "#/$defs/Dollars" }, "noPremium": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] }, "rank": { "type": "integer", "format": "int32" }, "rankedCount": { "type": "integer", "format": "int32" }, "unpricedCount": { "type": "integer", "format": "int32" }, "aboveLowest": { "$ref": "#/$defs/Dollars" }, "aboveBenchmark": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "type": "number" }, "max": { "type": "number" } } }, "noBenchmark": { "$ref": "#/$defs/NoBenchmarkReason" }, "previous": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "change": { "type": "number" }, "changePercent": { "type": "number" } } } } } };
+function validate175(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -8152,7 +8615,7 @@ function validate151(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "isWholeArea" }, message: "must have required property '" + "isWholeArea" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema294.properties, key0)) {
+      if (!func3.call(schema318.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["ratingArea", "countyCount", "isWholeArea", "premium", "noPremium", "rank", "rankedCount", "unpricedCount", "aboveLowest", "aboveBenchmark", "noBenchmark", "previous"] }, message: "must NOT have additional properties" });
       }
     }
@@ -8199,7 +8662,7 @@ function validate151(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/noPremium", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data4 === "needs-zip-code" || data4 === "unknown-rate" || data4 === "no-family-tier" || data4 === "missing-variant")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/noPremium", keyword: "enum", params: { allowedValues: schema294.properties.noPremium.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/noPremium", keyword: "enum", params: { allowedValues: schema318.properties.noPremium.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.rank !== undefined && func3.call(data, "rank")) {
@@ -8281,7 +8744,7 @@ function validate151(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/noBenchmark", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data12 === "undeclared-market" || data12 === "missing-plan" || data12 === "no-silver-plan" || data12 === "no-dental-plan" || data12 === "needs-zip-code" || data12 === "unknown-rate" || data12 === "unknown-ehb-share" || data12 === "unknown-child-dental")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/noBenchmark", keyword: "enum", params: { allowedValues: schema291.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/noBenchmark", keyword: "enum", params: { allowedValues: schema315.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.previous !== undefined && func3.call(data, "previous")) {
@@ -8337,10 +8800,10 @@ function validate151(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate151.errors = vErrors;
+  validate175.errors = vErrors;
   return errors === 0;
 }
-function validate1354(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1411(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -8366,7 +8829,7 @@ function validate1354(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema287.properties, key0)) {
+      if (!func3.call(schema311.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["state", "planYear", "market", "quarter", "age", "source", "ratingAreas", "assumptions", "items"] }, message: "must NOT have additional properties" });
       }
     }
@@ -8392,7 +8855,7 @@ function validate1354(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data2 === "individual" || data2 === "small-group")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "enum", params: { allowedValues: schema287.properties.market.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "enum", params: { allowedValues: schema311.properties.market.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.quarter !== undefined && func3.call(data, "quarter")) {
@@ -8418,8 +8881,8 @@ function validate1354(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.source !== undefined && func3.call(data, "source")) {
-      if (!validate133(data.source, { instancePath: instancePath + "/source", parentData: data, parentDataProperty: "source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate133.errors : append(vErrors, validate133.errors);
+      if (!validate157(data.source, { instancePath: instancePath + "/source", parentData: data, parentDataProperty: "source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate157.errors : append(vErrors, validate157.errors);
         errors = vErrors.length;
       }
     }
@@ -8468,7 +8931,7 @@ function validate1354(data, { instancePath = "", parentData, parentDataProperty,
                     if (data10.length < 10 && func0(data10) < 5) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/ratingAreas/" + i0 + "/counties/" + i1, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
                     }
-                    if (!pattern29.test(data10)) {
+                    if (!pattern31.test(data10)) {
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/ratingAreas/" + i0 + "/counties/" + i1, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
                     }
                   } else {
@@ -8507,7 +8970,7 @@ function validate1354(data, { instancePath = "", parentData, parentDataProperty,
                             if (data14.length < 10 && func0(data14) < 5) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/counties/" + i3, keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
                             }
-                            if (!pattern29.test(data14)) {
+                            if (!pattern31.test(data14)) {
                               errors = (vErrors ??= []).push({ instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/counties/" + i3, keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
                             }
                           } else {
@@ -8534,7 +8997,7 @@ function validate1354(data, { instancePath = "", parentData, parentDataProperty,
                         errors = (vErrors ??= []).push({ instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
                       }
                       if (!(data16 === "undeclared-market" || data16 === "missing-plan" || data16 === "no-silver-plan" || data16 === "no-dental-plan" || data16 === "needs-zip-code" || data16 === "unknown-rate" || data16 === "unknown-ehb-share" || data16 === "unknown-child-dental")) {
-                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/reason", keyword: "enum", params: { allowedValues: schema291.enum }, message: "must be equal to one of the allowed values" });
+                        errors = (vErrors ??= []).push({ instancePath: instancePath + "/ratingAreas/" + i0 + "/benchmarks/" + i2 + "/reason", keyword: "enum", params: { allowedValues: schema315.enum }, message: "must be equal to one of the allowed values" });
                       }
                     }
                     if (data12.objectId !== undefined && func3.call(data12, "objectId")) {
@@ -8563,8 +9026,8 @@ function validate1354(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data18)) {
         const len4 = data18.length;
         for (let i4 = 0;i4 < len4; i4++) {
-          if (!validate149(data18[i4], { instancePath: instancePath + "/assumptions/" + i4, parentData: data18, parentDataProperty: i4, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
+          if (!validate173(data18[i4], { instancePath: instancePath + "/assumptions/" + i4, parentData: data18, parentDataProperty: i4, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate173.errors : append(vErrors, validate173.errors);
             errors = vErrors.length;
           }
         }
@@ -8625,8 +9088,8 @@ function validate1354(data, { instancePath = "", parentData, parentDataProperty,
               if (Array.isArray(data28)) {
                 const len6 = data28.length;
                 for (let i6 = 0;i6 < len6; i6++) {
-                  if (!validate151(data28[i6], { instancePath: instancePath + "/items/" + i5 + "/positions/" + i6, parentData: data28, parentDataProperty: i6, rootData, dynamicAnchors })) {
-                    vErrors = vErrors === null ? validate151.errors : append(vErrors, validate151.errors);
+                  if (!validate175(data28[i6], { instancePath: instancePath + "/items/" + i5 + "/positions/" + i6, parentData: data28, parentDataProperty: i6, rootData, dynamicAnchors })) {
+                    vErrors = vErrors === null ? validate175.errors : append(vErrors, validate175.errors);
                     errors = vErrors.length;
                   }
                 }
@@ -8645,95 +9108,95 @@ function validate1354(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1354.errors = vErrors;
+  validate1411.errors = vErrors;
   return errors === 0;
 }
-function validate1353(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1410(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1354(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1354.errors : append(vErrors, validate1354.errors);
+  if (!validate1411(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1411.errors : append(vErrors, validate1411.errors);
     errors = vErrors.length;
   }
-  validate1353.errors = vErrors;
+  validate1410.errors = vErrors;
   return errors === 0;
 }
-var checkMergePatch = validate1359;
-var schema207 = { "type": "object", "additionalProperties": true, "properties": { "planType": { "type": ["string", "null"] }, "creationDate": { "type": ["string", "null"] }, "planName": { "type": ["string", "null"] }, "issuer": { "type": ["string", "null"] }, "planYear": { "type": ["integer", "null"] }, "validFrom": { "type": ["string", "null"] }, "validTo": { "type": ["string", "null"] }, "state": { "type": ["string", "null"] }, "market": { "type": ["string", "null"] }, "metalLevel": { "type": ["string", "null"] }, "documents": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "attributes": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "premiums": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "ehbShare": { "type": ["number", "null"] }, "offeredTo": { "type": ["string", "null"] }, "birthCost": { "type": ["number", "null"] }, "diabetesCost": { "type": ["number", "null"] }, "fractureCost": { "type": ["number", "null"] }, "planCostShares": { "type": ["object", "null"], "additionalProperties": true }, "linkedPlanServices": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "benefits": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } } } };
-function validate1359(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMergePatch = validate1416;
+var schema210 = { "type": "object", "additionalProperties": true, "properties": { "planType": { "type": ["string", "null"] }, "creationDate": { "type": ["string", "null"] }, "planName": { "type": ["string", "null"] }, "issuer": { "type": ["string", "null"] }, "planYear": { "type": ["integer", "null"] }, "validFrom": { "type": ["string", "null"] }, "validTo": { "type": ["string", "null"] }, "state": { "type": ["string", "null"] }, "market": { "type": ["string", "null"] }, "metalLevel": { "type": ["string", "null"] }, "documents": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "attributes": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "premiums": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "ehbShare": { "type": ["number", "null"] }, "offeredTo": { "type": ["string", "null"] }, "birthCost": { "type": ["number", "null"] }, "diabetesCost": { "type": ["number", "null"] }, "fractureCost": { "type": ["number", "null"] }, "planCostShares": { "type": ["object", "null"], "additionalProperties": true }, "linkedPlanServices": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "benefits": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } } } };
+function validate1416(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     if (data.planType !== undefined && func3.call(data, "planType")) {
       let data0 = data.planType;
       if (typeof data0 !== "string" && data0 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType", keyword: "type", params: { type: schema207.properties.planType.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType", keyword: "type", params: { type: schema210.properties.planType.type }, message: "must be string,null" });
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
       let data1 = data.creationDate;
       if (typeof data1 !== "string" && data1 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "type", params: { type: schema207.properties.creationDate.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "type", params: { type: schema210.properties.creationDate.type }, message: "must be string,null" });
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
       let data2 = data.planName;
       if (typeof data2 !== "string" && data2 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planName", keyword: "type", params: { type: schema207.properties.planName.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planName", keyword: "type", params: { type: schema210.properties.planName.type }, message: "must be string,null" });
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
       let data3 = data.issuer;
       if (typeof data3 !== "string" && data3 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer", keyword: "type", params: { type: schema207.properties.issuer.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer", keyword: "type", params: { type: schema210.properties.issuer.type }, message: "must be string,null" });
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
       let data4 = data.planYear;
       if (!(typeof data4 == "number" && (!(data4 % 1) && !isNaN(data4)) && isFinite(data4)) && data4 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planYear", keyword: "type", params: { type: schema207.properties.planYear.type }, message: "must be integer,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planYear", keyword: "type", params: { type: schema210.properties.planYear.type }, message: "must be integer,null" });
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
       let data5 = data.validFrom;
       if (typeof data5 !== "string" && data5 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/validFrom", keyword: "type", params: { type: schema207.properties.validFrom.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/validFrom", keyword: "type", params: { type: schema210.properties.validFrom.type }, message: "must be string,null" });
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
       let data6 = data.validTo;
       if (typeof data6 !== "string" && data6 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/validTo", keyword: "type", params: { type: schema207.properties.validTo.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/validTo", keyword: "type", params: { type: schema210.properties.validTo.type }, message: "must be string,null" });
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
       let data7 = data.state;
       if (typeof data7 !== "string" && data7 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: schema207.properties.state.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: schema210.properties.state.type }, message: "must be string,null" });
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
       let data8 = data.market;
       if (typeof data8 !== "string" && data8 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "type", params: { type: schema207.properties.market.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "type", params: { type: schema210.properties.market.type }, message: "must be string,null" });
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
       let data9 = data.metalLevel;
       if (typeof data9 !== "string" && data9 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel", keyword: "type", params: { type: schema207.properties.metalLevel.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel", keyword: "type", params: { type: schema210.properties.metalLevel.type }, message: "must be string,null" });
       }
     }
     if (data.documents !== undefined && func3.call(data, "documents")) {
       let data10 = data.documents;
       if (!(data10 && typeof data10 == "object" && !Array.isArray(data10)) && data10 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "type", params: { type: schema207.properties.documents.type }, message: "must be object,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "type", params: { type: schema210.properties.documents.type }, message: "must be object,null" });
       }
       if (data10 && typeof data10 == "object" && !Array.isArray(data10)) {
         for (const key0 of Object.keys(data10)) {
           let data11 = data10[key0];
           if (typeof data11 !== "string" && data11 !== null) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema207.properties.documents.additionalProperties.type }, message: "must be string,null" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema210.properties.documents.additionalProperties.type }, message: "must be string,null" });
           }
         }
       }
@@ -8741,13 +9204,13 @@ function validate1359(data, { instancePath = "", parentData, parentDataProperty,
     if (data.attributes !== undefined && func3.call(data, "attributes")) {
       let data12 = data.attributes;
       if (!(data12 && typeof data12 == "object" && !Array.isArray(data12)) && data12 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "type", params: { type: schema207.properties.attributes.type }, message: "must be object,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "type", params: { type: schema210.properties.attributes.type }, message: "must be object,null" });
       }
       if (data12 && typeof data12 == "object" && !Array.isArray(data12)) {
         for (const key1 of Object.keys(data12)) {
           let data13 = data12[key1];
           if (typeof data13 !== "string" && data13 !== null) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema207.properties.attributes.additionalProperties.type }, message: "must be string,null" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema210.properties.attributes.additionalProperties.type }, message: "must be string,null" });
           }
         }
       }
@@ -8755,7 +9218,7 @@ function validate1359(data, { instancePath = "", parentData, parentDataProperty,
     if (data.premiums !== undefined && func3.call(data, "premiums")) {
       let data14 = data.premiums;
       if (!Array.isArray(data14) && data14 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/premiums", keyword: "type", params: { type: schema207.properties.premiums.type }, message: "must be array,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/premiums", keyword: "type", params: { type: schema210.properties.premiums.type }, message: "must be array,null" });
       }
       const _errs35 = errors;
       let valid4 = true;
@@ -8800,43 +9263,43 @@ function validate1359(data, { instancePath = "", parentData, parentDataProperty,
     if (data.ehbShare !== undefined && func3.call(data, "ehbShare")) {
       let data16 = data.ehbShare;
       if (!(typeof data16 == "number" && isFinite(data16)) && data16 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/ehbShare", keyword: "type", params: { type: schema207.properties.ehbShare.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/ehbShare", keyword: "type", params: { type: schema210.properties.ehbShare.type }, message: "must be number,null" });
       }
     }
     if (data.offeredTo !== undefined && func3.call(data, "offeredTo")) {
       let data17 = data.offeredTo;
       if (typeof data17 !== "string" && data17 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "type", params: { type: schema207.properties.offeredTo.type }, message: "must be string,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "type", params: { type: schema210.properties.offeredTo.type }, message: "must be string,null" });
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
       let data18 = data.birthCost;
       if (!(typeof data18 == "number" && isFinite(data18)) && data18 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/birthCost", keyword: "type", params: { type: schema207.properties.birthCost.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/birthCost", keyword: "type", params: { type: schema210.properties.birthCost.type }, message: "must be number,null" });
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
       let data19 = data.diabetesCost;
       if (!(typeof data19 == "number" && isFinite(data19)) && data19 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/diabetesCost", keyword: "type", params: { type: schema207.properties.diabetesCost.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/diabetesCost", keyword: "type", params: { type: schema210.properties.diabetesCost.type }, message: "must be number,null" });
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
       let data20 = data.fractureCost;
       if (!(typeof data20 == "number" && isFinite(data20)) && data20 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fractureCost", keyword: "type", params: { type: schema207.properties.fractureCost.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/fractureCost", keyword: "type", params: { type: schema210.properties.fractureCost.type }, message: "must be number,null" });
       }
     }
     if (data.planCostShares !== undefined && func3.call(data, "planCostShares")) {
       let data21 = data.planCostShares;
       if (!(data21 && typeof data21 == "object" && !Array.isArray(data21)) && data21 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planCostShares", keyword: "type", params: { type: schema207.properties.planCostShares.type }, message: "must be object,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/planCostShares", keyword: "type", params: { type: schema210.properties.planCostShares.type }, message: "must be object,null" });
       }
     }
     if (data.linkedPlanServices !== undefined && func3.call(data, "linkedPlanServices")) {
       let data22 = data.linkedPlanServices;
       if (!Array.isArray(data22) && data22 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/linkedPlanServices", keyword: "type", params: { type: schema207.properties.linkedPlanServices.type }, message: "must be array,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/linkedPlanServices", keyword: "type", params: { type: schema210.properties.linkedPlanServices.type }, message: "must be array,null" });
       }
       const _errs56 = errors;
       let valid7 = true;
@@ -8881,7 +9344,7 @@ function validate1359(data, { instancePath = "", parentData, parentDataProperty,
     if (data.benefits !== undefined && func3.call(data, "benefits")) {
       let data24 = data.benefits;
       if (!Array.isArray(data24) && data24 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/benefits", keyword: "type", params: { type: schema207.properties.benefits.type }, message: "must be array,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/benefits", keyword: "type", params: { type: schema210.properties.benefits.type }, message: "must be array,null" });
       }
       const _errs64 = errors;
       let valid10 = true;
@@ -8926,21 +9389,21 @@ function validate1359(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1359.errors = vErrors;
+  validate1416.errors = vErrors;
   return errors === 0;
 }
-var checkMetrics = validate1360;
-function validate1360(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMetrics = validate1417;
+function validate1417(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1360.errors = vErrors;
+  validate1417.errors = vErrors;
   return errors === 0;
 }
-var checkMonthlyPrice = validate1361;
-function validate1361(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMonthlyPrice = validate1418;
+function validate1418(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -8953,21 +9416,21 @@ function validate1361(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate1361.errors = vErrors;
+  validate1418.errors = vErrors;
   return errors === 0;
 }
-var checkNextLink = validate1287;
-function validate1287(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkNextLink = validate1336;
+function validate1336(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1287.errors = vErrors;
+  validate1336.errors = vErrors;
   return errors === 0;
 }
-var checkObjectId = validate1362;
-function validate1362(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkObjectId = validate1419;
+function validate1419(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -8983,11 +9446,11 @@ function validate1362(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1362.errors = vErrors;
+  validate1419.errors = vErrors;
   return errors === 0;
 }
-var checkOrg = validate1363;
-function validate1363(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkOrg = validate1420;
+function validate1420(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -8997,20 +9460,20 @@ function validate1363(data, { instancePath = "", parentData, parentDataProperty,
     if (data.length < 2 && func0(data) < 1) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
     }
-    if (!pattern5.test(data)) {
+    if (!pattern7.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1363.errors = vErrors;
+  validate1420.errors = vErrors;
   return errors === 0;
 }
-var checkPipeline = validate1364;
-var schema691 = { "type": "object", "additionalProperties": false, "required": ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "store": { "type": "object", "additionalProperties": false, "properties": { "id": { "type": "string" }, "refusal": { "type": "string" } } }, "generation": { "type": "string" }, "search": { "$ref": "#/$defs/Backlog" }, "history": { "$ref": "#/$defs/Backlog" }, "stream": { "type": "object", "additionalProperties": false, "required": ["entries", "bytes", "limitBytes"], "properties": { "entries": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "oldestAt": { "type": "string", "format": "date-time" }, "newestAt": { "type": "string", "format": "date-time" } } }, "memory": { "type": "object", "additionalProperties": false, "required": ["usedBytes", "warnings"], "properties": { "usedBytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "durability": { "type": "object", "additionalProperties": false, "required": ["evictionPolicy", "appendOnly", "warnings"], "properties": { "evictionPolicy": { "type": "string" }, "appendOnly": { "type": "boolean" }, "fsync": { "type": "string" }, "replicas": { "type": "object", "additionalProperties": false, "required": ["required", "known"], "properties": { "required": { "type": "integer", "minimum": 0 }, "known": { "type": "integer", "minimum": 0 } } }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "clock": { "type": "object", "additionalProperties": false, "required": ["offsetSeconds", "warnings"], "properties": { "offsetSeconds": { "type": "number" }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "settings": { "type": "object", "additionalProperties": false, "required": ["warnings"], "properties": { "warnings": { "type": "array", "items": { "type": "string" } } } }, "rebuild": { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "plans", "rejected"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejected": { "type": "integer", "minimum": 0 } } }, "relay": { "type": "object", "additionalProperties": false, "properties": { "waiting": { "type": "integer", "minimum": 0 }, "oldestAt": { "type": "string", "format": "date-time" }, "oldestAgeSeconds": { "type": "number", "minimum": 0 } } }, "broker": { "type": "object", "additionalProperties": false, "required": ["observedAt", "queues", "deadLetters"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "queues": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "messages"], "properties": { "name": { "type": "string" }, "messages": { "type": "integer", "minimum": 0 } } } }, "deadLetters": { "type": "integer", "minimum": 0 } } }, "deadLetters": { "type": "object", "additionalProperties": false, "required": ["stored", "bytes", "redriving"], "properties": { "stored": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "redriving": { "type": "integer", "minimum": 0 } } }, "pauses": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["process", "part", "reason", "since", "seenAt"], "properties": { "process": { "type": "string" }, "part": { "type": "string" }, "reason": { "type": "string" }, "since": { "type": "string", "format": "date-time" }, "seenAt": { "type": "string", "format": "date-time" } } } }, "historyLost": { "type": "object", "additionalProperties": false, "required": ["foundAt", "before"], "properties": { "foundAt": { "type": "string", "format": "date-time" }, "before": { "type": "string", "format": "date-time" } } }, "drift": { "type": "object", "additionalProperties": false, "required": ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "buckets": { "type": "integer", "minimum": 0 }, "plans": { "type": "integer", "minimum": 0 }, "documents": { "type": "integer", "minimum": 0 }, "behind": { "type": "integer", "minimum": 0 }, "repairs": { "type": "integer", "minimum": 0 } } } } };
-var schema695 = { "type": "string", "enum": ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
-var pattern176 = new RegExp("^[0-9]{1,16}$", "u");
-function validate1365(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPipeline = validate1421;
+var schema741 = { "type": "object", "additionalProperties": false, "required": ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "store": { "type": "object", "additionalProperties": false, "properties": { "id": { "type": "string" }, "refusal": { "type": "string" } } }, "generation": { "type": "string" }, "search": { "$ref": "#/$defs/Backlog" }, "history": { "$ref": "#/$defs/Backlog" }, "stream": { "type": "object", "additionalProperties": false, "required": ["entries", "bytes", "limitBytes"], "properties": { "entries": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "oldestAt": { "type": "string", "format": "date-time" }, "newestAt": { "type": "string", "format": "date-time" } } }, "memory": { "type": "object", "additionalProperties": false, "required": ["usedBytes", "warnings"], "properties": { "usedBytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "durability": { "type": "object", "additionalProperties": false, "required": ["evictionPolicy", "appendOnly", "warnings"], "properties": { "evictionPolicy": { "type": "string" }, "appendOnly": { "type": "boolean" }, "fsync": { "type": "string" }, "replicas": { "type": "object", "additionalProperties": false, "required": ["required", "known"], "properties": { "required": { "type": "integer", "minimum": 0 }, "known": { "type": "integer", "minimum": 0 } } }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "clock": { "type": "object", "additionalProperties": false, "required": ["offsetSeconds", "warnings"], "properties": { "offsetSeconds": { "type": "number" }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "settings": { "type": "object", "additionalProperties": false, "required": ["warnings"], "properties": { "warnings": { "type": "array", "items": { "type": "string" } } } }, "rebuild": { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "plans", "rejected"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejected": { "type": "integer", "minimum": 0 } } }, "relay": { "type": "object", "additionalProperties": false, "properties": { "waiting": { "type": "integer", "minimum": 0 }, "oldestAt": { "type": "string", "format": "date-time" }, "oldestAgeSeconds": { "type": "number", "minimum": 0 } } }, "broker": { "type": "object", "additionalProperties": false, "required": ["observedAt", "queues", "deadLetters"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "queues": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "messages"], "properties": { "name": { "type": "string" }, "messages": { "type": "integer", "minimum": 0 } } } }, "deadLetters": { "type": "integer", "minimum": 0 } } }, "deadLetters": { "type": "object", "additionalProperties": false, "required": ["stored", "bytes", "redriving"], "properties": { "stored": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "redriving": { "type": "integer", "minimum": 0 } } }, "pauses": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["process", "part", "reason", "since", "seenAt"], "properties": { "process": { "type": "string" }, "part": { "type": "string" }, "reason": { "type": "string" }, "since": { "type": "string", "format": "date-time" }, "seenAt": { "type": "string", "format": "date-time" } } } }, "historyLost": { "type": "object", "additionalProperties": false, "required": ["foundAt", "before"], "properties": { "foundAt": { "type": "string", "format": "date-time" }, "before": { "type": "string", "format": "date-time" } } }, "drift": { "type": "object", "additionalProperties": false, "required": ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "buckets": { "type": "integer", "minimum": 0 }, "plans": { "type": "integer", "minimum": 0 }, "documents": { "type": "integer", "minimum": 0 }, "behind": { "type": "integer", "minimum": 0 }, "repairs": { "type": "integer", "minimum": 0 } } } } };
+var schema745 = { "type": "string", "enum": ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
+var pattern190 = new RegExp("^[0-9]{1,16}$", "u");
+function validate1422(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9051,7 +9514,7 @@ function validate1365(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "pauses" }, message: "must have required property '" + "pauses" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema691.properties, key0)) {
+      if (!func3.call(schema741.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["observedAt", "store", "generation", "search", "history", "stream", "memory", "durability", "clock", "settings", "rebuild", "relay", "broker", "deadLetters", "pauses", "historyLost", "drift"] }, message: "must NOT have additional properties" });
       }
     }
@@ -9516,7 +9979,7 @@ function validate1365(data, { instancePath = "", parentData, parentDataProperty,
         if (data42.rebuildId !== undefined && func3.call(data42, "rebuildId")) {
           let data43 = data42.rebuildId;
           if (typeof data43 === "string") {
-            if (!pattern176.test(data43)) {
+            if (!pattern190.test(data43)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/rebuildId", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' });
             }
           } else {
@@ -9529,7 +9992,7 @@ function validate1365(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/state", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data44 === "wanted" || data44 === "filling" || data44 === "auditing" || data44 === "swapping" || data44 === "abandoning" || data44 === "ended")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/state", keyword: "enum", params: { allowedValues: schema695.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/state", keyword: "enum", params: { allowedValues: schema745.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data42.plans !== undefined && func3.call(data42, "plans")) {
@@ -9974,21 +10437,21 @@ function validate1365(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1365.errors = vErrors;
+  validate1422.errors = vErrors;
   return errors === 0;
 }
-function validate1364(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1421(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1365(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1365.errors : append(vErrors, validate1365.errors);
+  if (!validate1422(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1422.errors : append(vErrors, validate1422.errors);
     errors = vErrors.length;
   }
-  validate1364.errors = vErrors;
+  validate1421.errors = vErrors;
   return errors === 0;
 }
-var checkPlaces = validate1367;
-function validate290(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlaces = validate1424;
+function validate314(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10018,7 +10481,7 @@ function validate290(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 10 && func0(data0) < 5) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
         }
-        if (!pattern29.test(data0)) {
+        if (!pattern31.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
         }
       } else {
@@ -10097,10 +10560,10 @@ function validate290(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate290.errors = vErrors;
+  validate314.errors = vErrors;
   return errors === 0;
 }
-function validate1368(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1425(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10136,8 +10599,8 @@ function validate1368(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate290(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate290.errors : append(vErrors, validate290.errors);
+            if (!validate314(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate314.errors : append(vErrors, validate314.errors);
               errors = vErrors.length;
             }
           }
@@ -10164,21 +10627,21 @@ function validate1368(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1368.errors = vErrors;
+  validate1425.errors = vErrors;
   return errors === 0;
 }
-function validate1367(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1424(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1368(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1368.errors : append(vErrors, validate1368.errors);
+  if (!validate1425(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1425.errors : append(vErrors, validate1425.errors);
     errors = vErrors.length;
   }
-  validate1367.errors = vErrors;
+  validate1424.errors = vErrors;
   return errors === 0;
 }
-var checkPlan = validate1371;
-function validate1372(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlan = validate1428;
+function validate1429(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10204,13 +10667,13 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "creationDate" }, message: "must have required property '" + "creationDate" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema18.properties, key0)) {
+      if (!func3.call(schema21.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "documents", "attributes", "premiums", "ehbShare", "offeredTo", "birthCost", "diabetesCost", "fractureCost", "benefits"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.planCostShares !== undefined && func3.call(data, "planCostShares")) {
-      if (!validate11(data.planCostShares, { instancePath: instancePath + "/planCostShares", parentData: data, parentDataProperty: "planCostShares", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate11.errors : append(vErrors, validate11.errors);
+      if (!validate14(data.planCostShares, { instancePath: instancePath + "/planCostShares", parentData: data, parentDataProperty: "planCostShares", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate14.errors : append(vErrors, validate14.errors);
         errors = vErrors.length;
       }
     }
@@ -10238,8 +10701,8 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data1)) {
           const len0 = data1.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate15(data1[i0], { instancePath: instancePath + "/linkedPlanServices/" + i0, parentData: data1, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate15.errors : append(vErrors, validate15.errors);
+            if (!validate18(data1[i0], { instancePath: instancePath + "/linkedPlanServices/" + i0, parentData: data1, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate18.errors : append(vErrors, validate18.errors);
               errors = vErrors.length;
             }
           }
@@ -10267,7 +10730,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
         if (data3.length < 2 && func0(data3) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data3)) {
+        if (!pattern7.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -10308,7 +10771,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
         if (data6.length < 2 && func0(data6) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data6)) {
+        if (!pattern7.test(data6)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planType", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -10322,7 +10785,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
       const _mark0 = errors;
       const _errs23 = errors;
       if (typeof data7 === "string") {
-        if (!pattern16.test(data7)) {
+        if (!pattern18.test(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -10333,7 +10796,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
       const _mark1 = errors;
       const _errs25 = errors;
       if (typeof data7 === "string") {
-        if (!pattern17.test(data7)) {
+        if (!pattern19.test(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -10343,7 +10806,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
       valid7 = valid7 || _valid2;
       const _mark2 = errors;
       if (!valid7) {
-        const _chosen0 = func91(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs22;
         if (vErrors !== null) {
           if (_errs22) {
@@ -10388,7 +10851,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
         if (data8.length < 2 && func0(data8) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planName", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern10.test(data8)) {
+        if (!pattern12.test(data8)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/planName", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -10404,7 +10867,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
         if (data9.length < 2 && func0(data9) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern10.test(data9)) {
+        if (!pattern12.test(data9)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/issuer", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -10428,7 +10891,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
       let data11 = data.validFrom;
       if (typeof data11 === "string") {
-        if (!pattern17.test(data11)) {
+        if (!pattern19.test(data11)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/validFrom", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -10438,7 +10901,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
       let data12 = data.validTo;
       if (typeof data12 === "string") {
-        if (!pattern17.test(data12)) {
+        if (!pattern19.test(data12)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/validTo", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -10451,7 +10914,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
         if (data13.length > 2 && func0(data13) > 2) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "maxLength", params: { limit: 2 }, message: "must NOT have more than 2 characters" });
         }
-        if (!pattern22.test(data13)) {
+        if (!pattern24.test(data13)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "pattern", params: { pattern: "^[A-Z]{2}$" }, message: 'must match pattern "' + "^[A-Z]{2}$" + '"' });
         }
       } else {
@@ -10467,7 +10930,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
         if (data14.length < 2 && func0(data14) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data14)) {
+        if (!pattern7.test(data14)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -10483,7 +10946,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
         if (data15.length < 2 && func0(data15) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data15)) {
+        if (!pattern7.test(data15)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/metalLevel", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -10505,7 +10968,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
             if (func0(key1) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key1 });
             }
-            if (!pattern25.test(key1)) {
+            if (!pattern27.test(key1)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key1 });
             }
           } else {
@@ -10522,7 +10985,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
             if (data17.length > 2048 && func0(data17) > 2048) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "maxLength", params: { limit: 2048 }, message: "must NOT have more than 2048 characters" });
             }
-            if (!pattern26.test(data17)) {
+            if (!pattern28.test(data17)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "pattern", params: { pattern: "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" + '"' });
             }
           } else {
@@ -10548,7 +11011,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
             if (func0(key3) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key3 });
             }
-            if (!pattern25.test(key3)) {
+            if (!pattern27.test(key3)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key3 });
             }
           } else {
@@ -10568,7 +11031,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
             if (data19.length < 2 && func0(data19) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes/" + key4.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
             }
-            if (!pattern28.test(data19)) {
+            if (!pattern30.test(data19)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes/" + key4.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
             }
           } else {
@@ -10603,8 +11066,8 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data20)) {
           const len1 = data20.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate20(data20[i1], { instancePath: instancePath + "/premiums/" + i1, parentData: data20, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate20.errors : append(vErrors, validate20.errors);
+            if (!validate23(data20[i1], { instancePath: instancePath + "/premiums/" + i1, parentData: data20, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate23.errors : append(vErrors, validate23.errors);
               errors = vErrors.length;
             }
           }
@@ -10642,7 +11105,7 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data23 === "adults" || data23 === "children")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "enum", params: { allowedValues: schema18.properties.offeredTo.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/offeredTo", keyword: "enum", params: { allowedValues: schema21.properties.offeredTo.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
@@ -10699,8 +11162,8 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data27)) {
           const len2 = data27.length;
           for (let i2 = 0;i2 < len2; i2++) {
-            if (!validate25(data27[i2], { instancePath: instancePath + "/benefits/" + i2, parentData: data27, parentDataProperty: i2, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate25.errors : append(vErrors, validate25.errors);
+            if (!validate28(data27[i2], { instancePath: instancePath + "/benefits/" + i2, parentData: data27, parentDataProperty: i2, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate28.errors : append(vErrors, validate28.errors);
               errors = vErrors.length;
             }
           }
@@ -10722,78 +11185,78 @@ function validate1372(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1372.errors = vErrors;
+  validate1429.errors = vErrors;
   return errors === 0;
 }
-function validate1371(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1428(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1372(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1372.errors : append(vErrors, validate1372.errors);
+  if (!validate1429(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1429.errors : append(vErrors, validate1429.errors);
     errors = vErrors.length;
   }
-  validate1371.errors = vErrors;
+  validate1428.errors = vErrors;
   return errors === 0;
 }
-var checkPlanMerge = validate1378;
-function validate1378(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanMerge = validate1435;
+function validate1435(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {} else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1378.errors = vErrors;
+  validate1435.errors = vErrors;
   return errors === 0;
 }
-var checkPlanObject = validate1379;
-function validate1380(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanObject = validate1436;
+function validate1437(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
   let valid0 = false;
   const _mark0 = errors;
   const _errs1 = errors;
-  if (!validate77(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate77.errors : append(vErrors, validate77.errors);
+  if (!validate80(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate80.errors : append(vErrors, validate80.errors);
     errors = vErrors.length;
   }
   var _valid0 = _errs1 === errors;
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs2 = errors;
-  if (!validate15(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate15.errors : append(vErrors, validate15.errors);
+  if (!validate18(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate18.errors : append(vErrors, validate18.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs2 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   const _errs3 = errors;
-  if (!validate16(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate16.errors : append(vErrors, validate16.errors);
+  if (!validate19(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate19.errors : append(vErrors, validate19.errors);
     errors = vErrors.length;
   }
   var _valid2 = _errs3 === errors;
   valid0 = valid0 || _valid2;
   const _mark3 = errors;
   const _errs4 = errors;
-  if (!validate11(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate11.errors : append(vErrors, validate11.errors);
+  if (!validate14(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate14.errors : append(vErrors, validate14.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs4 === errors;
   valid0 = valid0 || _valid3;
   const _mark4 = errors;
   const _errs5 = errors;
-  if (!validate25(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate25.errors : append(vErrors, validate25.errors);
+  if (!validate28(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate28.errors : append(vErrors, validate28.errors);
     errors = vErrors.length;
   }
   var _valid4 = _errs5 === errors;
   valid0 = valid0 || _valid4;
   const _mark5 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4, _mark5]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4, _mark5]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -10818,22 +11281,22 @@ function validate1380(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
   }
-  validate1380.errors = vErrors;
+  validate1437.errors = vErrors;
   return errors === 0;
 }
-function validate1379(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1436(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1380(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1380.errors : append(vErrors, validate1380.errors);
+  if (!validate1437(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1437.errors : append(vErrors, validate1437.errors);
     errors = vErrors.length;
   }
-  validate1379.errors = vErrors;
+  validate1436.errors = vErrors;
   return errors === 0;
 }
-var checkPlanPage = validate1387;
-var schema587 = { "type": "object", "additionalProperties": false, "required": ["objectId", "_org", "planType", "creationDate", "revision", "etag"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "planType": { "type": "string" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "state": { "type": "string" }, "metalLevel": { "type": "string" }, "deductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "serviceCopay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "premium": { "$ref": "#/$defs/Amount" }, "yearWithoutCare": { "$ref": "#/$defs/Amount" }, "yearWithDiabetes": { "$ref": "#/$defs/Amount" }, "yearAtMost": { "$ref": "#/$defs/Amount" }, "plan": { "$ref": "#/$defs/Plan" }, "highlights": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string" } } } } };
-function validate281(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanPage = validate1444;
+var schema611 = { "type": "object", "additionalProperties": false, "required": ["objectId", "_org", "planType", "creationDate", "revision", "etag"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "planType": { "type": "string" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "state": { "type": "string" }, "metalLevel": { "type": "string" }, "deductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "serviceCopay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "premium": { "$ref": "#/$defs/Amount" }, "yearWithoutCare": { "$ref": "#/$defs/Amount" }, "yearWithDiabetes": { "$ref": "#/$defs/Amount" }, "yearAtMost": { "$ref": "#/$defs/Amount" }, "plan": { "$ref": "#/$defs/Plan" }, "highlights": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string" } } } } };
+function validate305(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10856,7 +11319,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "etag" }, message: "must have required property '" + "etag" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema587.properties, key0)) {
+      if (!func3.call(schema611.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "_org", "planType", "creationDate", "revision", "etag", "planName", "issuer", "planYear", "state", "metalLevel", "deductible", "outOfPocketLimit", "serviceCopay", "coinsurance", "deductibleApplies", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost", "plan", "highlights"] }, message: "must NOT have additional properties" });
       }
     }
@@ -10885,7 +11348,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
         if (data1.length < 2 && func0(data1) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data1)) {
+        if (!pattern7.test(data1)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -10904,7 +11367,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark0 = errors;
       const _errs14 = errors;
       if (typeof data3 === "string") {
-        if (!pattern16.test(data3)) {
+        if (!pattern18.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -10915,7 +11378,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark1 = errors;
       const _errs16 = errors;
       if (typeof data3 === "string") {
-        if (!pattern17.test(data3)) {
+        if (!pattern19.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -10925,7 +11388,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
       valid4 = valid4 || _valid1;
       const _mark2 = errors;
       if (!valid4) {
-        const _chosen0 = func91(data3, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data3, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs13;
         if (vErrors !== null) {
           if (_errs13) {
@@ -10978,7 +11441,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.etag !== undefined && func3.call(data, "etag")) {
       let data5 = data.etag;
       if (typeof data5 === "string") {
-        if (!pattern3.test(data5)) {
+        if (!pattern5.test(data5)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/etag", keyword: "pattern", params: { pattern: '^"[A-Za-z0-9._~-]{1,64}"$' }, message: 'must match pattern "' + '^"[A-Za-z0-9._~-]{1,64}"$' + '"' });
         }
       } else {
@@ -11068,7 +11531,7 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data15 === "no" || data15 === "first" || data15 === "also")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema82.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/deductibleApplies", keyword: "enum", params: { allowedValues: schema85.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.premium !== undefined && func3.call(data, "premium")) {
@@ -11112,8 +11575,8 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.plan !== undefined && func3.call(data, "plan")) {
-      if (!validate77(data.plan, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate77.errors : append(vErrors, validate77.errors);
+      if (!validate80(data.plan, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate80.errors : append(vErrors, validate80.errors);
         errors = vErrors.length;
       }
     }
@@ -11163,10 +11626,10 @@ function validate281(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate281.errors = vErrors;
+  validate305.errors = vErrors;
   return errors === 0;
 }
-function validate1388(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1445(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11202,8 +11665,8 @@ function validate1388(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate281(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate281.errors : append(vErrors, validate281.errors);
+            if (!validate305(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate305.errors : append(vErrors, validate305.errors);
               errors = vErrors.length;
             }
           }
@@ -11738,21 +12201,198 @@ function validate1388(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1388.errors = vErrors;
+  validate1445.errors = vErrors;
   return errors === 0;
 }
-function validate1387(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1444(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1388(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1388.errors : append(vErrors, validate1388.errors);
+  if (!validate1445(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1445.errors : append(vErrors, validate1445.errors);
     errors = vErrors.length;
   }
-  validate1387.errors = vErrors;
+  validate1444.errors = vErrors;
   return errors === 0;
 }
-var checkPosition = validate1391;
-function validate1391(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanRevisionPage = validate1448;
+var schema670 = { "type": "string", "enum": ["create", "replace", "patch", "delete", "repair"] };
+function validate340(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.objectId === undefined || !func3.call(data, "objectId")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" });
+    }
+    if (data.revision === undefined || !func3.call(data, "revision")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "revision" }, message: "must have required property '" + "revision" + "'" });
+    }
+    if (data.operation === undefined || !func3.call(data, "operation")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "operation" }, message: "must have required property '" + "operation" + "'" });
+    }
+    if (data.at === undefined || !func3.call(data, "at")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "at" }, message: "must have required property '" + "at" + "'" });
+    }
+    if (data.actor === undefined || !func3.call(data, "actor")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "actor" }, message: "must have required property '" + "actor" + "'" });
+    }
+    if (data._org === undefined || !func3.call(data, "_org")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "_org" }, message: "must have required property '" + "_org" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "objectId" || key0 === "revision" || key0 === "operation" || key0 === "at" || key0 === "actor" || key0 === "statedByClient" || key0 === "_org")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "revision", "operation", "at", "actor", "statedByClient", "_org"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.objectId !== undefined && func3.call(data, "objectId")) {
+      let data0 = data.objectId;
+      if (typeof data0 === "string") {
+        if (data0.length > 128 && func0(data0) > 128) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "maxLength", params: { limit: 128 }, message: "must NOT have more than 128 characters" });
+        }
+        if (data0.length < 2 && func0(data0) < 1) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+        }
+        if (!pattern0.test(data0)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "pattern", params: { pattern: "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" }, message: 'must match pattern "' + "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.revision !== undefined && func3.call(data, "revision")) {
+      let data1 = data.revision;
+      if (!(typeof data1 == "number" && (!(data1 % 1) && !isNaN(data1)) && isFinite(data1))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data1 == "number" && isFinite(data1)) {
+        if (data1 > 9007199254740991 || isNaN(data1)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "maximum", params: { comparison: "<=", limit: 9007199254740991 }, message: "must be <= 9007199254740991" });
+        }
+        if (data1 < 1 || isNaN(data1)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
+        }
+      }
+    }
+    if (data.operation !== undefined && func3.call(data, "operation")) {
+      let data2 = data.operation;
+      if (typeof data2 !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+      if (!(data2 === "create" || data2 === "replace" || data2 === "patch" || data2 === "delete" || data2 === "repair")) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema670.enum }, message: "must be equal to one of the allowed values" });
+      }
+    }
+    if (data.at !== undefined && func3.call(data, "at")) {
+      let data3 = data.at;
+      if (typeof data3 === "string") {
+        if (!formats4.validate(data3)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/at", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/at", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.actor !== undefined && func3.call(data, "actor")) {
+      if (typeof data.actor !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/actor", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.statedByClient !== undefined && func3.call(data, "statedByClient")) {
+      if (!validate330(data.statedByClient, { instancePath: instancePath + "/statedByClient", parentData: data, parentDataProperty: "statedByClient", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate330.errors : append(vErrors, validate330.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data._org !== undefined && func3.call(data, "_org")) {
+      if (typeof data._org !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate340.errors = vErrors;
+  return errors === 0;
+}
+function validate1449(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.items === undefined || !func3.call(data, "items")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "items" || key0 === "cursor")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["items", "cursor"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.items !== undefined && func3.call(data, "items")) {
+      let data0 = data.items;
+      const _errs4 = errors;
+      let valid1 = true;
+      const _errs5 = errors;
+      if (Array.isArray(data0)) {
+        if (data0.length < 101) {
+          errors = (vErrors ??= []).push({});
+        }
+      }
+      var _valid0 = _errs5 === errors;
+      errors = _errs4;
+      if (vErrors !== null) {
+        if (_errs4) {
+          vErrors.length = _errs4;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs6 = errors;
+        if (Array.isArray(data0)) {
+          const len0 = data0.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            if (!validate340(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate340.errors : append(vErrors, validate340.errors);
+              errors = vErrors.length;
+            }
+          }
+        }
+        var _valid0 = _errs6 === errors;
+        valid1 = _valid0;
+      }
+      if (!valid1) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+      }
+      if (Array.isArray(data0)) {
+        if (data0.length > 100) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "maxItems", params: { limit: 100 }, message: "must NOT have more than 100 items" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+    if (data.cursor !== undefined && func3.call(data, "cursor")) {
+      if (typeof data.cursor !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/cursor", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate1449.errors = vErrors;
+  return errors === 0;
+}
+function validate1448(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1449(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1449.errors : append(vErrors, validate1449.errors);
+    errors = vErrors.length;
+  }
+  validate1448.errors = vErrors;
+  return errors === 0;
+}
+var checkPosition = validate1452;
+function validate1452(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -11762,11 +12402,11 @@ function validate1391(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1391.errors = vErrors;
+  validate1452.errors = vErrors;
   return errors === 0;
 }
-var checkPrefer = validate1288;
-function validate1288(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPrefer = validate1337;
+function validate1337(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -11776,12 +12416,12 @@ function validate1288(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1288.errors = vErrors;
+  validate1337.errors = vErrors;
   return errors === 0;
 }
-var checkProblem = validate1392;
+var checkProblem = validate1453;
 var formats0 = require_formats().fullFormats.uri;
-function validate97(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate121(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11825,10 +12465,10 @@ function validate97(data, { instancePath = "", parentData, parentDataProperty, r
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate97.errors = vErrors;
+  validate121.errors = vErrors;
   return errors === 0;
 }
-function validate1393(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1454(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11926,7 +12566,7 @@ function validate1393(data, { instancePath = "", parentData, parentDataProperty,
                 if (data8.length < 10 && func0(data8) < 5) {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/counties/" + i0 + "/county", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
                 }
-                if (!pattern29.test(data8)) {
+                if (!pattern31.test(data8)) {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/counties/" + i0 + "/county", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
                 }
               } else {
@@ -11956,8 +12596,8 @@ function validate1393(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data11)) {
         const len1 = data11.length;
         for (let i1 = 0;i1 < len1; i1++) {
-          if (!validate97(data11[i1], { instancePath: instancePath + "/errors/" + i1, parentData: data11, parentDataProperty: i1, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate97.errors : append(vErrors, validate97.errors);
+          if (!validate121(data11[i1], { instancePath: instancePath + "/errors/" + i1, parentData: data11, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate121.errors : append(vErrors, validate121.errors);
             errors = vErrors.length;
           }
         }
@@ -11968,25 +12608,25 @@ function validate1393(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1393.errors = vErrors;
+  validate1454.errors = vErrors;
   return errors === 0;
 }
-function validate1392(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1453(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1393(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1393.errors : append(vErrors, validate1393.errors);
+  if (!validate1454(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1454.errors : append(vErrors, validate1454.errors);
     errors = vErrors.length;
   }
-  validate1392.errors = vErrors;
+  validate1453.errors = vErrors;
   return errors === 0;
 }
-var checkQuote = validate1396;
-var schema378 = { "type": "object", "additionalProperties": false, "required": ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "months": { "type": "integer", "format": "int32", "minimum": 1, "maximum": 12 }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "state": { "type": "string" }, "needsZipCode": { "type": "boolean" }, "source": { "$ref": "#/$defs/PlanSource" }, "subsidy": { "$ref": "#/$defs/Subsidy" }, "people": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["program", "isQuoted"], "properties": { "program": { "$ref": "#/$defs/Program" }, "isQuoted": { "type": "boolean" }, "hasAffordableOffer": { "type": "boolean" } } } }, "familyTier": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/QuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "picks": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["lowest", "item"], "properties": { "lowest": { "type": "array", "items": { "type": "string", "enum": ["yearlyCost", "netPremium", "worstCase", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "isReducedSilver": { "type": "boolean" }, "item": { "$ref": "#/$defs/QuoteItem" } } } } }, "byIncome": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/PlanByIncome" } } }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "facets": { "type": "object", "additionalProperties": false, "required": ["metalLevel", "planType", "issuer", "features"], "properties": { "metalLevel": { "$ref": "#/$defs/FacetValues" }, "planType": { "$ref": "#/$defs/FacetValues" }, "issuer": { "$ref": "#/$defs/FacetValues" }, "features": { "$ref": "#/$defs/FacetValues" } } }, "careYears": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "label", "care"], "properties": { "name": { "type": "string" }, "label": { "type": "string" }, "care": { "type": "array", "items": { "$ref": "#/$defs/Care" } } } } }, "defaultPrices": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["service", "name", "price"], "properties": { "service": { "type": "string" }, "name": { "type": "string" }, "price": { "$ref": "#/$defs/Dollars" } } } }, "renewal": { "$ref": "#/$defs/Renewal" }, "previousPlans": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "variantNames": { "type": "array", "items": { "type": "string" } }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
-var schema315 = { "type": "string", "enum": ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
-var schema380 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], "properties": { "status": { "$ref": "#/$defs/SubsidyStatus" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "detail": { "type": "string" }, "credit": { "$ref": "#/$defs/Dollars" }, "benchmark": { "$ref": "#/$defs/Dollars" }, "benchmarkPlan": { "type": "string" }, "silverPlanCount": { "type": "integer", "format": "int32" }, "issuerCount": { "type": "integer", "format": "int32" }, "povertyLine": { "$ref": "#/$defs/Dollars" }, "povertyPercent": { "type": "integer", "format": "int32" }, "incomeFloor": { "$ref": "#/$defs/Dollars" }, "isCoverageGap": { "$ref": "#/$defs/IsCoverageGap" }, "incomeLimit": { "$ref": "#/$defs/Dollars" }, "applicablePercentage": { "type": "number" }, "yearlyContribution": { "$ref": "#/$defs/Dollars" }, "monthlyContribution": { "$ref": "#/$defs/Dollars" }, "silverVariant": { "type": "string" }, "silverVariantLabel": { "type": "string" }, "steps": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["code", "text", "source"], "properties": { "code": { "type": "string" }, "text": { "type": "string" }, "values": { "$ref": "#/$defs/TextValues" }, "source": { "type": "string" } } } } } };
-var schema381 = { "type": "string", "enum": ["estimated", "income-too-low", "income-too-high", "other-program", "unknown-year", "unknown-state", "no-benchmark", "not-eligible"] };
-function validate200(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkQuote = validate1457;
+var schema402 = { "type": "object", "additionalProperties": false, "required": ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "months": { "type": "integer", "format": "int32", "minimum": 1, "maximum": 12 }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "state": { "type": "string" }, "needsZipCode": { "type": "boolean" }, "source": { "$ref": "#/$defs/PlanSource" }, "subsidy": { "$ref": "#/$defs/Subsidy" }, "people": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["program", "isQuoted"], "properties": { "program": { "$ref": "#/$defs/Program" }, "isQuoted": { "type": "boolean" }, "hasAffordableOffer": { "type": "boolean" } } } }, "familyTier": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/QuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "picks": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["lowest", "item"], "properties": { "lowest": { "type": "array", "items": { "type": "string", "enum": ["yearlyCost", "netPremium", "worstCase", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "isReducedSilver": { "type": "boolean" }, "item": { "$ref": "#/$defs/QuoteItem" } } } } }, "byIncome": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/PlanByIncome" } } }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "facets": { "type": "object", "additionalProperties": false, "required": ["metalLevel", "planType", "issuer", "features"], "properties": { "metalLevel": { "$ref": "#/$defs/FacetValues" }, "planType": { "$ref": "#/$defs/FacetValues" }, "issuer": { "$ref": "#/$defs/FacetValues" }, "features": { "$ref": "#/$defs/FacetValues" } } }, "careYears": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "label", "care"], "properties": { "name": { "type": "string" }, "label": { "type": "string" }, "care": { "type": "array", "items": { "$ref": "#/$defs/Care" } } } } }, "defaultPrices": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["service", "name", "price"], "properties": { "service": { "type": "string" }, "name": { "type": "string" }, "price": { "$ref": "#/$defs/Dollars" } } } }, "renewal": { "$ref": "#/$defs/Renewal" }, "previousPlans": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "variantNames": { "type": "array", "items": { "type": "string" } }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
+var schema339 = { "type": "string", "enum": ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
+var schema404 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], "properties": { "status": { "$ref": "#/$defs/SubsidyStatus" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "detail": { "type": "string" }, "credit": { "$ref": "#/$defs/Dollars" }, "benchmark": { "$ref": "#/$defs/Dollars" }, "benchmarkPlan": { "type": "string" }, "silverPlanCount": { "type": "integer", "format": "int32" }, "issuerCount": { "type": "integer", "format": "int32" }, "povertyLine": { "$ref": "#/$defs/Dollars" }, "povertyPercent": { "type": "integer", "format": "int32" }, "incomeFloor": { "$ref": "#/$defs/Dollars" }, "isCoverageGap": { "$ref": "#/$defs/IsCoverageGap" }, "incomeLimit": { "$ref": "#/$defs/Dollars" }, "applicablePercentage": { "type": "number" }, "yearlyContribution": { "$ref": "#/$defs/Dollars" }, "monthlyContribution": { "$ref": "#/$defs/Dollars" }, "silverVariant": { "type": "string" }, "silverVariantLabel": { "type": "string" }, "steps": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["code", "text", "source"], "properties": { "code": { "type": "string" }, "text": { "type": "string" }, "values": { "$ref": "#/$defs/TextValues" }, "source": { "type": "string" } } } } } };
+var schema405 = { "type": "string", "enum": ["estimated", "income-too-low", "income-too-high", "other-program", "unknown-year", "unknown-state", "no-benchmark", "not-eligible"] };
+function validate224(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -12006,7 +12646,7 @@ function validate200(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "steps" }, message: "must have required property '" + "steps" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema380.properties, key0)) {
+      if (!func3.call(schema404.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "reason", "detail", "credit", "benchmark", "benchmarkPlan", "silverPlanCount", "issuerCount", "povertyLine", "povertyPercent", "incomeFloor", "isCoverageGap", "incomeLimit", "applicablePercentage", "yearlyContribution", "monthlyContribution", "silverVariant", "silverVariantLabel", "steps"] }, message: "must NOT have additional properties" });
       }
     }
@@ -12016,7 +12656,7 @@ function validate200(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "estimated" || data0 === "income-too-low" || data0 === "income-too-high" || data0 === "other-program" || data0 === "unknown-year" || data0 === "unknown-state" || data0 === "no-benchmark" || data0 === "not-eligible")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "enum", params: { allowedValues: schema381.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "enum", params: { allowedValues: schema405.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -12025,7 +12665,7 @@ function validate200(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "undeclared-market" || data1 === "missing-plan" || data1 === "no-silver-plan" || data1 === "no-dental-plan" || data1 === "needs-zip-code" || data1 === "unknown-rate" || data1 === "unknown-ehb-share" || data1 === "unknown-child-dental")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason", keyword: "enum", params: { allowedValues: schema291.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason", keyword: "enum", params: { allowedValues: schema315.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.detail !== undefined && func3.call(data, "detail")) {
@@ -12199,7 +12839,7 @@ function validate200(data, { instancePath = "", parentData, parentDataProperty, 
                 for (const key2 of Object.keys(data22)) {
                   let data23 = data22[key2];
                   if (typeof data23 !== "string" && !(typeof data23 == "number" && isFinite(data23))) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/steps/" + i0 + "/values/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema293.additionalProperties.type }, message: "must be string,number" });
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/steps/" + i0 + "/values/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: schema317.additionalProperties.type }, message: "must be string,number" });
                   }
                 }
               } else {
@@ -12222,12 +12862,12 @@ function validate200(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate200.errors = vErrors;
+  validate224.errors = vErrors;
   return errors === 0;
 }
-var schema393 = { "type": "object", "additionalProperties": false, "required": ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "variant": { "type": "string" }, "variantLabel": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "months": { "type": "integer", "format": "int32", "minimum": 1, "maximum": 11 }, "careCost": { "$ref": "#/$defs/Dollars" }, "careCostParts": { "type": "object", "additionalProperties": false, "required": ["deductible", "copay", "coinsurance", "notCovered"], "properties": { "deductible": { "$ref": "#/$defs/Dollars" }, "copay": { "$ref": "#/$defs/Dollars" }, "coinsurance": { "$ref": "#/$defs/Dollars" }, "notCovered": { "$ref": "#/$defs/Dollars" } } }, "yearlyCost": { "$ref": "#/$defs/Dollars" }, "careCostAtLeast": { "$ref": "#/$defs/Dollars" }, "yearlyCostAtLeast": { "$ref": "#/$defs/Dollars" }, "expectedCareCost": { "$ref": "#/$defs/ExpectedCareCost" }, "expectedYearlyCost": { "$ref": "#/$defs/ExpectedYearlyCost" }, "badYearCost": { "$ref": "#/$defs/BadYearCost" }, "drugs": { "type": "array", "items": { "$ref": "#/$defs/QuotedDrug" } }, "hasDrugList": { "type": "boolean" }, "drugListDate": { "type": "string" }, "worstCase": { "$ref": "#/$defs/Dollars" }, "uncoveredCost": { "$ref": "#/$defs/Dollars" }, "deductible": { "$ref": "#/$defs/Dollars" }, "deductiblePerPerson": { "$ref": "#/$defs/Dollars" }, "drugDeductible": { "$ref": "#/$defs/Dollars" }, "drugDeductiblePerPerson": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimitPerPerson": { "$ref": "#/$defs/Dollars" }, "isHsaEligible": { "type": "boolean" }, "isStandardized": { "type": "boolean" }, "needsReferral": { "type": "boolean" }, "hasChildDental": { "type": "boolean" }, "hasAdultDental": { "type": "boolean" }, "documents": { "$ref": "#/$defs/Documents" }, "services": { "$ref": "#/$defs/QuotedServices" }, "notes": { "type": "array", "items": { "$ref": "#/$defs/Note" } } } };
-var schema355 = { "type": "object", "additionalProperties": false, "required": ["person", "rxcui", "coverage"], "properties": { "person": { "type": "integer", "format": "int32" }, "rxcui": { "type": "string" }, "name": { "type": "string" }, "coverage": { "type": "string", "enum": ["listed", "generic-listed", "not-listed", "unknown"] }, "alternative": { "type": "object", "additionalProperties": false, "required": ["rxcui"], "properties": { "rxcui": { "type": "string" }, "name": { "type": "string" } } }, "listedAs": { "type": "string" }, "tier": { "type": "string" }, "service": { "type": "string" }, "needsPriorAuthorization": { "type": "boolean" }, "needsStepTherapy": { "type": "boolean" }, "hasQuantityLimit": { "type": "boolean" }, "cost": { "$ref": "#/$defs/Dollars" }, "costUnknownReason": { "type": "string", "enum": ["needs-price", "needs-generic-price", "unknown-tier", "unknown-cost-sharing", "unknown-coverage"] }, "estimatedCost": { "$ref": "#/$defs/Dollars" }, "firstMonthCost": { "$ref": "#/$defs/Dollars" }, "estimate": { "type": "object", "additionalProperties": false, "required": ["price", "priceSource", "isServiceAssumed"], "properties": { "price": { "$ref": "#/$defs/Dollars" }, "priceSource": { "type": "string", "enum": ["request", "typical", "typical-specialty"] }, "service": { "type": "string" }, "isServiceAssumed": { "type": "boolean" }, "otherService": { "type": "string" }, "otherCost": { "$ref": "#/$defs/Dollars" }, "insulinCap": { "$ref": "#/$defs/Dollars" } } } } };
-function validate203(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema417 = { "type": "object", "additionalProperties": false, "required": ["objectId", "planType", "premium", "credit", "netPremium", "isStandardized", "hasAdultDental"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "variant": { "type": "string" }, "variantLabel": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "months": { "type": "integer", "format": "int32", "minimum": 1, "maximum": 11 }, "careCost": { "$ref": "#/$defs/Dollars" }, "careCostParts": { "type": "object", "additionalProperties": false, "required": ["deductible", "copay", "coinsurance", "notCovered"], "properties": { "deductible": { "$ref": "#/$defs/Dollars" }, "copay": { "$ref": "#/$defs/Dollars" }, "coinsurance": { "$ref": "#/$defs/Dollars" }, "notCovered": { "$ref": "#/$defs/Dollars" } } }, "yearlyCost": { "$ref": "#/$defs/Dollars" }, "careCostAtLeast": { "$ref": "#/$defs/Dollars" }, "yearlyCostAtLeast": { "$ref": "#/$defs/Dollars" }, "expectedCareCost": { "$ref": "#/$defs/ExpectedCareCost" }, "expectedYearlyCost": { "$ref": "#/$defs/ExpectedYearlyCost" }, "badYearCost": { "$ref": "#/$defs/BadYearCost" }, "drugs": { "type": "array", "items": { "$ref": "#/$defs/QuotedDrug" } }, "hasDrugList": { "type": "boolean" }, "drugListDate": { "type": "string" }, "worstCase": { "$ref": "#/$defs/Dollars" }, "uncoveredCost": { "$ref": "#/$defs/Dollars" }, "deductible": { "$ref": "#/$defs/Dollars" }, "deductiblePerPerson": { "$ref": "#/$defs/Dollars" }, "drugDeductible": { "$ref": "#/$defs/Dollars" }, "drugDeductiblePerPerson": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimitPerPerson": { "$ref": "#/$defs/Dollars" }, "isHsaEligible": { "type": "boolean" }, "isStandardized": { "type": "boolean" }, "needsReferral": { "type": "boolean" }, "hasChildDental": { "type": "boolean" }, "hasAdultDental": { "type": "boolean" }, "documents": { "$ref": "#/$defs/Documents" }, "services": { "$ref": "#/$defs/QuotedServices" }, "notes": { "type": "array", "items": { "$ref": "#/$defs/Note" } } } };
+var schema379 = { "type": "object", "additionalProperties": false, "required": ["person", "rxcui", "coverage"], "properties": { "person": { "type": "integer", "format": "int32" }, "rxcui": { "type": "string" }, "name": { "type": "string" }, "coverage": { "type": "string", "enum": ["listed", "generic-listed", "not-listed", "unknown"] }, "alternative": { "type": "object", "additionalProperties": false, "required": ["rxcui"], "properties": { "rxcui": { "type": "string" }, "name": { "type": "string" } } }, "listedAs": { "type": "string" }, "tier": { "type": "string" }, "service": { "type": "string" }, "needsPriorAuthorization": { "type": "boolean" }, "needsStepTherapy": { "type": "boolean" }, "hasQuantityLimit": { "type": "boolean" }, "cost": { "$ref": "#/$defs/Dollars" }, "costUnknownReason": { "type": "string", "enum": ["needs-price", "needs-generic-price", "unknown-tier", "unknown-cost-sharing", "unknown-coverage"] }, "estimatedCost": { "$ref": "#/$defs/Dollars" }, "firstMonthCost": { "$ref": "#/$defs/Dollars" }, "estimate": { "type": "object", "additionalProperties": false, "required": ["price", "priceSource", "isServiceAssumed"], "properties": { "price": { "$ref": "#/$defs/Dollars" }, "priceSource": { "type": "string", "enum": ["request", "typical", "typical-specialty"] }, "service": { "type": "string" }, "isServiceAssumed": { "type": "boolean" }, "otherService": { "type": "string" }, "otherCost": { "$ref": "#/$defs/Dollars" }, "insulinCap": { "$ref": "#/$defs/Dollars" } } } } };
+function validate227(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -12241,7 +12881,7 @@ function validate203(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "coverage" }, message: "must have required property '" + "coverage" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema355.properties, key0)) {
+      if (!func3.call(schema379.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["person", "rxcui", "name", "coverage", "alternative", "listedAs", "tier", "service", "needsPriorAuthorization", "needsStepTherapy", "hasQuantityLimit", "cost", "costUnknownReason", "estimatedCost", "firstMonthCost", "estimate"] }, message: "must NOT have additional properties" });
       }
     }
@@ -12272,7 +12912,7 @@ function validate203(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/coverage", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data3 === "listed" || data3 === "generic-listed" || data3 === "not-listed" || data3 === "unknown")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/coverage", keyword: "enum", params: { allowedValues: schema355.properties.coverage.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/coverage", keyword: "enum", params: { allowedValues: schema379.properties.coverage.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.alternative !== undefined && func3.call(data, "alternative")) {
@@ -12346,7 +12986,7 @@ function validate203(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/costUnknownReason", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data14 === "needs-price" || data14 === "needs-generic-price" || data14 === "unknown-tier" || data14 === "unknown-cost-sharing" || data14 === "unknown-coverage")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/costUnknownReason", keyword: "enum", params: { allowedValues: schema355.properties.costUnknownReason.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/costUnknownReason", keyword: "enum", params: { allowedValues: schema379.properties.costUnknownReason.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.estimatedCost !== undefined && func3.call(data, "estimatedCost")) {
@@ -12402,7 +13042,7 @@ function validate203(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/estimate/priceSource", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data19 === "request" || data19 === "typical" || data19 === "typical-specialty")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/estimate/priceSource", keyword: "enum", params: { allowedValues: schema355.properties.estimate.properties.priceSource.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/estimate/priceSource", keyword: "enum", params: { allowedValues: schema379.properties.estimate.properties.priceSource.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data17.service !== undefined && func3.call(data17, "service")) {
@@ -12447,10 +13087,10 @@ function validate203(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate203.errors = vErrors;
+  validate227.errors = vErrors;
   return errors === 0;
 }
-function validate202(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate226(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -12476,7 +13116,7 @@ function validate202(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "hasAdultDental" }, message: "must have required property '" + "hasAdultDental" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema393.properties, key0)) {
+      if (!func3.call(schema417.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "planName", "issuer", "metalLevel", "planType", "variant", "variantLabel", "premium", "credit", "netPremium", "months", "careCost", "careCostParts", "yearlyCost", "careCostAtLeast", "yearlyCostAtLeast", "expectedCareCost", "expectedYearlyCost", "badYearCost", "drugs", "hasDrugList", "drugListDate", "worstCase", "uncoveredCost", "deductible", "deductiblePerPerson", "drugDeductible", "drugDeductiblePerPerson", "outOfPocketLimit", "outOfPocketLimitPerPerson", "isHsaEligible", "isStandardized", "needsReferral", "hasChildDental", "hasAdultDental", "documents", "services", "notes"] }, message: "must NOT have additional properties" });
       }
     }
@@ -12701,8 +13341,8 @@ function validate202(data, { instancePath = "", parentData, parentDataProperty, 
       if (Array.isArray(data23)) {
         const len0 = data23.length;
         for (let i0 = 0;i0 < len0; i0++) {
-          if (!validate203(data23[i0], { instancePath: instancePath + "/drugs/" + i0, parentData: data23, parentDataProperty: i0, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate203.errors : append(vErrors, validate203.errors);
+          if (!validate227(data23[i0], { instancePath: instancePath + "/drugs/" + i0, parentData: data23, parentDataProperty: i0, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate227.errors : append(vErrors, validate227.errors);
             errors = vErrors.length;
           }
         }
@@ -12840,7 +13480,7 @@ function validate202(data, { instancePath = "", parentData, parentDataProperty, 
             if (func0(key2) < 1) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key2 });
             }
-            if (!pattern25.test(key2)) {
+            if (!pattern27.test(key2)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key2 });
             }
           } else {
@@ -12857,7 +13497,7 @@ function validate202(data, { instancePath = "", parentData, parentDataProperty, 
             if (data41.length > 2048 && func0(data41) > 2048) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "maxLength", params: { limit: 2048 }, message: "must NOT have more than 2048 characters" });
             }
-            if (!pattern26.test(data41)) {
+            if (!pattern28.test(data41)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents/" + key3.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "pattern", params: { pattern: "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$" + '"' });
             }
           } else {
@@ -12869,8 +13509,8 @@ function validate202(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.services !== undefined && func3.call(data, "services")) {
-      if (!validate205(data.services, { instancePath: instancePath + "/services", parentData: data, parentDataProperty: "services", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate205.errors : append(vErrors, validate205.errors);
+      if (!validate229(data.services, { instancePath: instancePath + "/services", parentData: data, parentDataProperty: "services", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate229.errors : append(vErrors, validate229.errors);
         errors = vErrors.length;
       }
     }
@@ -12879,8 +13519,8 @@ function validate202(data, { instancePath = "", parentData, parentDataProperty, 
       if (Array.isArray(data43)) {
         const len1 = data43.length;
         for (let i1 = 0;i1 < len1; i1++) {
-          if (!validate149(data43[i1], { instancePath: instancePath + "/notes/" + i1, parentData: data43, parentDataProperty: i1, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
+          if (!validate173(data43[i1], { instancePath: instancePath + "/notes/" + i1, parentData: data43, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate173.errors : append(vErrors, validate173.errors);
             errors = vErrors.length;
           }
         }
@@ -12891,11 +13531,11 @@ function validate202(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate202.errors = vErrors;
+  validate226.errors = vErrors;
   return errors === 0;
 }
-var schema431 = { "type": "object", "additionalProperties": false, "required": ["from", "isCurrent", "status", "programs", "silverVariant", "prices"], "properties": { "from": { "$ref": "#/$defs/Dollars" }, "to": { "$ref": "#/$defs/Dollars" }, "isCurrent": { "type": "boolean" }, "status": { "$ref": "#/$defs/SubsidyStatus" }, "hasCredit": { "type": "boolean" }, "isCoverageGap": { "$ref": "#/$defs/IsCoverageGap" }, "hasAffordableOffer": { "type": "boolean" }, "programs": { "type": "array", "items": { "$ref": "#/$defs/Program" } }, "silverVariant": { "type": "string" }, "deductible": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "prices": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["income"], "properties": { "income": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" } } } } } };
-function validate211(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema455 = { "type": "object", "additionalProperties": false, "required": ["from", "isCurrent", "status", "programs", "silverVariant", "prices"], "properties": { "from": { "$ref": "#/$defs/Dollars" }, "to": { "$ref": "#/$defs/Dollars" }, "isCurrent": { "type": "boolean" }, "status": { "$ref": "#/$defs/SubsidyStatus" }, "hasCredit": { "type": "boolean" }, "isCoverageGap": { "$ref": "#/$defs/IsCoverageGap" }, "hasAffordableOffer": { "type": "boolean" }, "programs": { "type": "array", "items": { "$ref": "#/$defs/Program" } }, "silverVariant": { "type": "string" }, "deductible": { "$ref": "#/$defs/Dollars" }, "outOfPocketLimit": { "$ref": "#/$defs/Dollars" }, "prices": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["income"], "properties": { "income": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" } } } } } };
+function validate235(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -12918,7 +13558,7 @@ function validate211(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "prices" }, message: "must have required property '" + "prices" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema431.properties, key0)) {
+      if (!func3.call(schema455.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["from", "to", "isCurrent", "status", "hasCredit", "isCoverageGap", "hasAffordableOffer", "programs", "silverVariant", "deductible", "outOfPocketLimit", "prices"] }, message: "must NOT have additional properties" });
       }
     }
@@ -12953,7 +13593,7 @@ function validate211(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data3 === "estimated" || data3 === "income-too-low" || data3 === "income-too-high" || data3 === "other-program" || data3 === "unknown-year" || data3 === "unknown-state" || data3 === "no-benchmark" || data3 === "not-eligible")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "enum", params: { allowedValues: schema381.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "enum", params: { allowedValues: schema405.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.hasCredit !== undefined && func3.call(data, "hasCredit")) {
@@ -12981,7 +13621,7 @@ function validate211(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/programs/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data8 === "none" || data8 === "medicaid" || data8 === "medicaid-or-chip" || data8 === "medicare" || data8 === "state-program")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/programs/" + i0, keyword: "enum", params: { allowedValues: schema315.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/programs/" + i0, keyword: "enum", params: { allowedValues: schema339.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -13069,10 +13709,10 @@ function validate211(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate211.errors = vErrors;
+  validate235.errors = vErrors;
   return errors === 0;
 }
-function validate210(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate234(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13122,8 +13762,8 @@ function validate210(data, { instancePath = "", parentData, parentDataProperty, 
       if (Array.isArray(data5)) {
         const len0 = data5.length;
         for (let i0 = 0;i0 < len0; i0++) {
-          if (!validate211(data5[i0], { instancePath: instancePath + "/ranges/" + i0, parentData: data5, parentDataProperty: i0, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate211.errors : append(vErrors, validate211.errors);
+          if (!validate235(data5[i0], { instancePath: instancePath + "/ranges/" + i0, parentData: data5, parentDataProperty: i0, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate235.errors : append(vErrors, validate235.errors);
             errors = vErrors.length;
           }
         }
@@ -13134,10 +13774,10 @@ function validate210(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate210.errors = vErrors;
+  validate234.errors = vErrors;
   return errors === 0;
 }
-function validate161(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate185(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13155,7 +13795,7 @@ function validate161(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length > 64 && func0(data0) > 64) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/service", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
         }
-        if (!pattern37.test(data0)) {
+        if (!pattern39.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/service", keyword: "pattern", params: { pattern: "^[a-z0-9][a-z0-9-]*$" }, message: 'must match pattern "' + "^[a-z0-9][a-z0-9-]*$" + '"' });
         }
       } else {
@@ -13206,11 +13846,11 @@ function validate161(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate161.errors = vErrors;
+  validate185.errors = vErrors;
   return errors === 0;
 }
-var schema447 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "previous", "alternatives", "notes"], "properties": { "status": { "type": "string", "enum": ["same-plan", "other-plan", "other-insurer", "unknown-premium", "ended", "not-stored", "not-offered", "needs-zip-code", "ambiguous"] }, "detail": { "type": "string" }, "hasInsurerLeft": { "type": "boolean" }, "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "expectedCareCost": { "$ref": "#/$defs/ExpectedCareCost" }, "expectedYearlyCost": { "$ref": "#/$defs/ExpectedYearlyCost" }, "badYearCost": { "$ref": "#/$defs/BadYearCost" }, "item": { "$ref": "#/$defs/QuoteItem" }, "alternatives": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["rules", "isBestChoice", "item"], "properties": { "rules": { "type": "array", "items": { "type": "string", "enum": ["similar", "similarOfSameInsurer", "similarOfAnotherInsurer", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "isBestChoice": { "type": "boolean" }, "item": { "$ref": "#/$defs/QuoteItem" }, "monthlySaving": { "type": "number" }, "yearlySaving": { "type": "number" } } } } }, "previous": { "type": "object", "additionalProperties": false, "required": ["planYear", "objectId"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "variant": { "type": "string" }, "planType": { "type": "string" }, "isHsaEligible": { "type": "boolean" }, "deductible": { "$ref": "#/$defs/Dollars" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "subsidy": { "$ref": "#/$defs/Subsidy" } } }, "carriedOver": { "type": "object", "additionalProperties": false, "properties": { "tribalMembers": { "type": "array", "items": { "type": "integer", "format": "int32" } }, "withoutProgram": { "type": "array", "items": { "type": "integer", "format": "int32" } }, "hasCatastrophicExemption": { "type": "boolean" } } }, "drugs": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["change", "previous", "next"], "properties": { "change": { "type": "string", "enum": ["loses-coverage", "gains-coverage", "other-tier", "new-restriction", "none", "unknown"] }, "previous": { "$ref": "#/$defs/QuotedDrug" }, "next": { "$ref": "#/$defs/QuotedDrug" } } } }, "notes": { "type": "array", "items": { "$ref": "#/$defs/Note" } } } };
-function validate215(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema471 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "previous", "alternatives", "notes"], "properties": { "status": { "type": "string", "enum": ["same-plan", "other-plan", "other-insurer", "unknown-premium", "ended", "not-stored", "not-offered", "needs-zip-code", "ambiguous"] }, "detail": { "type": "string" }, "hasInsurerLeft": { "type": "boolean" }, "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "expectedCareCost": { "$ref": "#/$defs/ExpectedCareCost" }, "expectedYearlyCost": { "$ref": "#/$defs/ExpectedYearlyCost" }, "badYearCost": { "$ref": "#/$defs/BadYearCost" }, "item": { "$ref": "#/$defs/QuoteItem" }, "alternatives": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["rules", "isBestChoice", "item"], "properties": { "rules": { "type": "array", "items": { "type": "string", "enum": ["similar", "similarOfSameInsurer", "similarOfAnotherInsurer", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "isBestChoice": { "type": "boolean" }, "item": { "$ref": "#/$defs/QuoteItem" }, "monthlySaving": { "type": "number" }, "yearlySaving": { "type": "number" } } } } }, "previous": { "type": "object", "additionalProperties": false, "required": ["planYear", "objectId"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "variant": { "type": "string" }, "planType": { "type": "string" }, "isHsaEligible": { "type": "boolean" }, "deductible": { "$ref": "#/$defs/Dollars" }, "premium": { "$ref": "#/$defs/Dollars" }, "credit": { "$ref": "#/$defs/Dollars" }, "netPremium": { "$ref": "#/$defs/Dollars" }, "subsidy": { "$ref": "#/$defs/Subsidy" } } }, "carriedOver": { "type": "object", "additionalProperties": false, "properties": { "tribalMembers": { "type": "array", "items": { "type": "integer", "format": "int32" } }, "withoutProgram": { "type": "array", "items": { "type": "integer", "format": "int32" } }, "hasCatastrophicExemption": { "type": "boolean" } } }, "drugs": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["change", "previous", "next"], "properties": { "change": { "type": "string", "enum": ["loses-coverage", "gains-coverage", "other-tier", "new-restriction", "none", "unknown"] }, "previous": { "$ref": "#/$defs/QuotedDrug" }, "next": { "$ref": "#/$defs/QuotedDrug" } } } }, "notes": { "type": "array", "items": { "$ref": "#/$defs/Note" } } } };
+function validate239(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13230,7 +13870,7 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "notes" }, message: "must have required property '" + "notes" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema447.properties, key0)) {
+      if (!func3.call(schema471.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["status", "detail", "hasInsurerLeft", "objectId", "planName", "issuer", "premium", "credit", "netPremium", "expectedCareCost", "expectedYearlyCost", "badYearCost", "item", "alternatives", "previous", "carriedOver", "drugs", "notes"] }, message: "must NOT have additional properties" });
       }
     }
@@ -13240,7 +13880,7 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "same-plan" || data0 === "other-plan" || data0 === "other-insurer" || data0 === "unknown-premium" || data0 === "ended" || data0 === "not-stored" || data0 === "not-offered" || data0 === "needs-zip-code" || data0 === "ambiguous")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "enum", params: { allowedValues: schema447.properties.status.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "enum", params: { allowedValues: schema471.properties.status.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.detail !== undefined && func3.call(data, "detail")) {
@@ -13329,8 +13969,8 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.item !== undefined && func3.call(data, "item")) {
-      if (!validate202(data.item, { instancePath: instancePath + "/item", parentData: data, parentDataProperty: "item", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate202.errors : append(vErrors, validate202.errors);
+      if (!validate226(data.item, { instancePath: instancePath + "/item", parentData: data, parentDataProperty: "item", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate226.errors : append(vErrors, validate226.errors);
         errors = vErrors.length;
       }
     }
@@ -13384,7 +14024,7 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/alternatives/" + i0 + "/rules/" + i1, keyword: "type", params: { type: "string" }, message: "must be string" });
                     }
                     if (!(data16 === "similar" || data16 === "similarOfSameInsurer" || data16 === "similarOfAnotherInsurer" || data16 === "worstCaseNearLowestCost" || data16 === "expectedYearlyCost" || data16 === "costOfAnotherInsurer")) {
-                      errors = (vErrors ??= []).push({ instancePath: instancePath + "/alternatives/" + i0 + "/rules/" + i1, keyword: "enum", params: { allowedValues: schema447.properties.alternatives.else.items.properties.rules.items.enum }, message: "must be equal to one of the allowed values" });
+                      errors = (vErrors ??= []).push({ instancePath: instancePath + "/alternatives/" + i0 + "/rules/" + i1, keyword: "enum", params: { allowedValues: schema471.properties.alternatives.else.items.properties.rules.items.enum }, message: "must be equal to one of the allowed values" });
                     }
                   }
                 } else {
@@ -13397,8 +14037,8 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
                 }
               }
               if (data14.item !== undefined && func3.call(data14, "item")) {
-                if (!validate202(data14.item, { instancePath: instancePath + "/alternatives/" + i0 + "/item", parentData: data14, parentDataProperty: "item", rootData, dynamicAnchors })) {
-                  vErrors = vErrors === null ? validate202.errors : append(vErrors, validate202.errors);
+                if (!validate226(data14.item, { instancePath: instancePath + "/alternatives/" + i0 + "/item", parentData: data14, parentDataProperty: "item", rootData, dynamicAnchors })) {
+                  vErrors = vErrors === null ? validate226.errors : append(vErrors, validate226.errors);
                   errors = vErrors.length;
                 }
               }
@@ -13443,7 +14083,7 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous", keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" });
         }
         for (const key2 of Object.keys(data21)) {
-          if (!func3.call(schema447.properties.previous.properties, key2)) {
+          if (!func3.call(schema471.properties.previous.properties, key2)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/previous", keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["planYear", "objectId", "planName", "issuer", "metalLevel", "variant", "planType", "isHsaEligible", "deductible", "premium", "credit", "netPremium", "subsidy"] }, message: "must NOT have additional properties" });
           }
         }
@@ -13534,8 +14174,8 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
           }
         }
         if (data21.subsidy !== undefined && func3.call(data21, "subsidy")) {
-          if (!validate200(data21.subsidy, { instancePath: instancePath + "/previous/subsidy", parentData: data21, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate200.errors : append(vErrors, validate200.errors);
+          if (!validate224(data21.subsidy, { instancePath: instancePath + "/previous/subsidy", parentData: data21, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate224.errors : append(vErrors, validate224.errors);
             errors = vErrors.length;
           }
         }
@@ -13625,18 +14265,18 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i4 + "/change", keyword: "type", params: { type: "string" }, message: "must be string" });
               }
               if (!(data43 === "loses-coverage" || data43 === "gains-coverage" || data43 === "other-tier" || data43 === "new-restriction" || data43 === "none" || data43 === "unknown")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i4 + "/change", keyword: "enum", params: { allowedValues: schema447.properties.drugs.items.properties.change.enum }, message: "must be equal to one of the allowed values" });
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/drugs/" + i4 + "/change", keyword: "enum", params: { allowedValues: schema471.properties.drugs.items.properties.change.enum }, message: "must be equal to one of the allowed values" });
               }
             }
             if (data42.previous !== undefined && func3.call(data42, "previous")) {
-              if (!validate203(data42.previous, { instancePath: instancePath + "/drugs/" + i4 + "/previous", parentData: data42, parentDataProperty: "previous", rootData, dynamicAnchors })) {
-                vErrors = vErrors === null ? validate203.errors : append(vErrors, validate203.errors);
+              if (!validate227(data42.previous, { instancePath: instancePath + "/drugs/" + i4 + "/previous", parentData: data42, parentDataProperty: "previous", rootData, dynamicAnchors })) {
+                vErrors = vErrors === null ? validate227.errors : append(vErrors, validate227.errors);
                 errors = vErrors.length;
               }
             }
             if (data42.next !== undefined && func3.call(data42, "next")) {
-              if (!validate203(data42.next, { instancePath: instancePath + "/drugs/" + i4 + "/next", parentData: data42, parentDataProperty: "next", rootData, dynamicAnchors })) {
-                vErrors = vErrors === null ? validate203.errors : append(vErrors, validate203.errors);
+              if (!validate227(data42.next, { instancePath: instancePath + "/drugs/" + i4 + "/next", parentData: data42, parentDataProperty: "next", rootData, dynamicAnchors })) {
+                vErrors = vErrors === null ? validate227.errors : append(vErrors, validate227.errors);
                 errors = vErrors.length;
               }
             }
@@ -13653,8 +14293,8 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
       if (Array.isArray(data46)) {
         const len5 = data46.length;
         for (let i5 = 0;i5 < len5; i5++) {
-          if (!validate149(data46[i5], { instancePath: instancePath + "/notes/" + i5, parentData: data46, parentDataProperty: i5, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
+          if (!validate173(data46[i5], { instancePath: instancePath + "/notes/" + i5, parentData: data46, parentDataProperty: i5, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate173.errors : append(vErrors, validate173.errors);
             errors = vErrors.length;
           }
         }
@@ -13665,10 +14305,10 @@ function validate215(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate215.errors = vErrors;
+  validate239.errors = vErrors;
   return errors === 0;
 }
-function validate1397(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1458(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13709,7 +14349,7 @@ function validate1397(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "disclaimer" }, message: "must have required property '" + "disclaimer" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema378.properties, key0)) {
+      if (!func3.call(schema402.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planYear", "months", "county", "countyName", "state", "needsZipCode", "source", "subsidy", "people", "familyTier", "items", "total", "picks", "byIncome", "leftOut", "leftOutTotal", "facets", "careYears", "defaultPrices", "renewal", "previousPlans", "assumptions", "disclaimer"] }, message: "must NOT have additional properties" });
       }
     }
@@ -13750,7 +14390,7 @@ function validate1397(data, { instancePath = "", parentData, parentDataProperty,
         if (data2.length < 10 && func0(data2) < 5) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
         }
-        if (!pattern29.test(data2)) {
+        if (!pattern31.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
         }
       } else {
@@ -13773,14 +14413,14 @@ function validate1397(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.source !== undefined && func3.call(data, "source")) {
-      if (!validate133(data.source, { instancePath: instancePath + "/source", parentData: data, parentDataProperty: "source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate133.errors : append(vErrors, validate133.errors);
+      if (!validate157(data.source, { instancePath: instancePath + "/source", parentData: data, parentDataProperty: "source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate157.errors : append(vErrors, validate157.errors);
         errors = vErrors.length;
       }
     }
     if (data.subsidy !== undefined && func3.call(data, "subsidy")) {
-      if (!validate200(data.subsidy, { instancePath: instancePath + "/subsidy", parentData: data, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate200.errors : append(vErrors, validate200.errors);
+      if (!validate224(data.subsidy, { instancePath: instancePath + "/subsidy", parentData: data, parentDataProperty: "subsidy", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate224.errors : append(vErrors, validate224.errors);
         errors = vErrors.length;
       }
     }
@@ -13808,7 +14448,7 @@ function validate1397(data, { instancePath = "", parentData, parentDataProperty,
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/people/" + i0 + "/program", keyword: "type", params: { type: "string" }, message: "must be string" });
               }
               if (!(data10 === "none" || data10 === "medicaid" || data10 === "medicaid-or-chip" || data10 === "medicare" || data10 === "state-program")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/people/" + i0 + "/program", keyword: "enum", params: { allowedValues: schema315.enum }, message: "must be equal to one of the allowed values" });
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/people/" + i0 + "/program", keyword: "enum", params: { allowedValues: schema339.enum }, message: "must be equal to one of the allowed values" });
               }
             }
             if (data9.isQuoted !== undefined && func3.call(data9, "isQuoted")) {
@@ -13839,8 +14479,8 @@ function validate1397(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data14)) {
         const len1 = data14.length;
         for (let i1 = 0;i1 < len1; i1++) {
-          if (!validate202(data14[i1], { instancePath: instancePath + "/items/" + i1, parentData: data14, parentDataProperty: i1, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate202.errors : append(vErrors, validate202.errors);
+          if (!validate226(data14[i1], { instancePath: instancePath + "/items/" + i1, parentData: data14, parentDataProperty: i1, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate226.errors : append(vErrors, validate226.errors);
             errors = vErrors.length;
           }
         }
@@ -13906,7 +14546,7 @@ function validate1397(data, { instancePath = "", parentData, parentDataProperty,
                       errors = (vErrors ??= []).push({ instancePath: instancePath + "/picks/" + i2 + "/lowest/" + i3, keyword: "type", params: { type: "string" }, message: "must be string" });
                     }
                     if (!(data20 === "yearlyCost" || data20 === "netPremium" || data20 === "worstCase" || data20 === "worstCaseNearLowestCost" || data20 === "expectedYearlyCost" || data20 === "costOfAnotherInsurer")) {
-                      errors = (vErrors ??= []).push({ instancePath: instancePath + "/picks/" + i2 + "/lowest/" + i3, keyword: "enum", params: { allowedValues: schema378.properties.picks.else.items.properties.lowest.items.enum }, message: "must be equal to one of the allowed values" });
+                      errors = (vErrors ??= []).push({ instancePath: instancePath + "/picks/" + i2 + "/lowest/" + i3, keyword: "enum", params: { allowedValues: schema402.properties.picks.else.items.properties.lowest.items.enum }, message: "must be equal to one of the allowed values" });
                     }
                   }
                 } else {
@@ -13919,8 +14559,8 @@ function validate1397(data, { instancePath = "", parentData, parentDataProperty,
                 }
               }
               if (data18.item !== undefined && func3.call(data18, "item")) {
-                if (!validate202(data18.item, { instancePath: instancePath + "/picks/" + i2 + "/item", parentData: data18, parentDataProperty: "item", rootData, dynamicAnchors })) {
-                  vErrors = vErrors === null ? validate202.errors : append(vErrors, validate202.errors);
+                if (!validate226(data18.item, { instancePath: instancePath + "/picks/" + i2 + "/item", parentData: data18, parentDataProperty: "item", rootData, dynamicAnchors })) {
+                  vErrors = vErrors === null ? validate226.errors : append(vErrors, validate226.errors);
                   errors = vErrors.length;
                 }
               }
@@ -13967,8 +14607,8 @@ function validate1397(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data23)) {
           const len4 = data23.length;
           for (let i4 = 0;i4 < len4; i4++) {
-            if (!validate210(data23[i4], { instancePath: instancePath + "/byIncome/" + i4, parentData: data23, parentDataProperty: i4, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate210.errors : append(vErrors, validate210.errors);
+            if (!validate234(data23[i4], { instancePath: instancePath + "/byIncome/" + i4, parentData: data23, parentDataProperty: i4, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate234.errors : append(vErrors, validate234.errors);
               errors = vErrors.length;
             }
           }
@@ -14045,7 +14685,7 @@ function validate1397(data, { instancePath = "", parentData, parentDataProperty,
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/leftOut/" + i5 + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
                 }
                 if (!(data30 === "needs-zip-code" || data30 === "unknown-rate" || data30 === "no-family-tier" || data30 === "missing-variant")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/leftOut/" + i5 + "/reason", keyword: "enum", params: { allowedValues: schema378.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/leftOut/" + i5 + "/reason", keyword: "enum", params: { allowedValues: schema402.properties.leftOut.else.items.properties.reason.enum }, message: "must be equal to one of the allowed values" });
                 }
               }
             } else {
@@ -14426,8 +15066,8 @@ function validate1397(data, { instancePath = "", parentData, parentDataProperty,
               if (Array.isArray(data53)) {
                 const len11 = data53.length;
                 for (let i11 = 0;i11 < len11; i11++) {
-                  if (!validate161(data53[i11], { instancePath: instancePath + "/careYears/" + i10 + "/care/" + i11, parentData: data53, parentDataProperty: i11, rootData, dynamicAnchors })) {
-                    vErrors = vErrors === null ? validate161.errors : append(vErrors, validate161.errors);
+                  if (!validate185(data53[i11], { instancePath: instancePath + "/careYears/" + i10 + "/care/" + i11, parentData: data53, parentDataProperty: i11, rootData, dynamicAnchors })) {
+                    vErrors = vErrors === null ? validate185.errors : append(vErrors, validate185.errors);
                     errors = vErrors.length;
                   }
                 }
@@ -14493,8 +15133,8 @@ function validate1397(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.renewal !== undefined && func3.call(data, "renewal")) {
-      if (!validate215(data.renewal, { instancePath: instancePath + "/renewal", parentData: data, parentDataProperty: "renewal", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate215.errors : append(vErrors, validate215.errors);
+      if (!validate239(data.renewal, { instancePath: instancePath + "/renewal", parentData: data, parentDataProperty: "renewal", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate239.errors : append(vErrors, validate239.errors);
         errors = vErrors.length;
       }
     }
@@ -14559,8 +15199,8 @@ function validate1397(data, { instancePath = "", parentData, parentDataProperty,
       if (Array.isArray(data69)) {
         const len15 = data69.length;
         for (let i15 = 0;i15 < len15; i15++) {
-          if (!validate149(data69[i15], { instancePath: instancePath + "/assumptions/" + i15, parentData: data69, parentDataProperty: i15, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate149.errors : append(vErrors, validate149.errors);
+          if (!validate173(data69[i15], { instancePath: instancePath + "/assumptions/" + i15, parentData: data69, parentDataProperty: i15, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate173.errors : append(vErrors, validate173.errors);
             errors = vErrors.length;
           }
         }
@@ -14576,24 +15216,24 @@ function validate1397(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1397.errors = vErrors;
+  validate1458.errors = vErrors;
   return errors === 0;
 }
-function validate1396(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1457(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1397(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1397.errors : append(vErrors, validate1397.errors);
+  if (!validate1458(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1458.errors : append(vErrors, validate1458.errors);
     errors = vErrors.length;
   }
-  validate1396.errors = vErrors;
+  validate1457.errors = vErrors;
   return errors === 0;
 }
-var checkQuoteRequest = validate1407;
-var schema308 = { "type": "object", "additionalProperties": false, "required": ["people"], "properties": { "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "org": { "$ref": "#/$defs/Org" }, "income": { "type": "number", "minimum": 0, "maximum": 1e8 }, "monthlyIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "jobOffer": { "type": "object", "additionalProperties": false, "required": ["employee"], "properties": { "employee": { "type": "integer", "minimum": 0, "maximum": 19 }, "employeePremium": { "$ref": "#/$defs/MonthlyPrice" }, "familyPremium": { "$ref": "#/$defs/MonthlyPrice" } } }, "householdSize": { "type": "integer", "minimum": 1, "maximum": 50 }, "people": { "type": "array", "minItems": 1, "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/QuotePerson" } } }, "benchmark": { "$ref": "#/$defs/MonthlyPrice" }, "credit": { "$ref": "#/$defs/MonthlyPrice" }, "currentPlan": { "$ref": "#/$defs/ObjectId" }, "previousIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "hasCatastrophicExemption": { "type": "boolean" }, "coverage": { "type": "string", "enum": ["medical", "dental"] }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "sort": { "type": "string", "enum": ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit", "expectedYearlyCost"] }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 200 }, "include": { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["facets", "careYears", "previousPlans", "picks", "expectedCost", "byIncome"] } } } } };
-var schema314 = { "type": "object", "additionalProperties": false, "required": ["age"], "properties": { "age": { "type": "integer", "minimum": 0, "maximum": 120 }, "needsCoverage": { "type": "boolean" }, "hasOtherPlan": { "type": "boolean" }, "isCreditEligible": { "type": "boolean" }, "wasCreditEligible": { "type": "boolean" }, "isPregnant": { "type": "boolean" }, "usesTobacco": { "type": "boolean" }, "isTribalMember": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] }, "program": { "$ref": "#/$defs/Program" }, "pastUse": { "type": "string", "enum": ["low", "medium", "high"] }, "careYear": { "$ref": "#/$defs/CareYearName" }, "care": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "$ref": "#/$defs/Care" } } }, "drugs": { "type": "array", "maxItems": 30, "if": { "minItems": 31 }, "else": { "items": { "$ref": "#/$defs/Prescription" } } } } };
-var schema316 = { "type": "string", "enum": ["low", "medium", "high", "diabetes", "birth"] };
-function validate163(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkQuoteRequest = validate1468;
+var schema332 = { "type": "object", "additionalProperties": false, "required": ["people"], "properties": { "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "org": { "$ref": "#/$defs/Org" }, "income": { "type": "number", "minimum": 0, "maximum": 1e8 }, "monthlyIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "jobOffer": { "type": "object", "additionalProperties": false, "required": ["employee"], "properties": { "employee": { "type": "integer", "minimum": 0, "maximum": 19 }, "employeePremium": { "$ref": "#/$defs/MonthlyPrice" }, "familyPremium": { "$ref": "#/$defs/MonthlyPrice" } } }, "householdSize": { "type": "integer", "minimum": 1, "maximum": 50 }, "people": { "type": "array", "minItems": 1, "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/QuotePerson" } } }, "benchmark": { "$ref": "#/$defs/MonthlyPrice" }, "credit": { "$ref": "#/$defs/MonthlyPrice" }, "currentPlan": { "$ref": "#/$defs/ObjectId" }, "previousIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "hasCatastrophicExemption": { "type": "boolean" }, "coverage": { "type": "string", "enum": ["medical", "dental"] }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "sort": { "type": "string", "enum": ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit", "expectedYearlyCost"] }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 200 }, "include": { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["facets", "careYears", "previousPlans", "picks", "expectedCost", "byIncome"] } } } } };
+var schema338 = { "type": "object", "additionalProperties": false, "required": ["age"], "properties": { "age": { "type": "integer", "minimum": 0, "maximum": 120 }, "needsCoverage": { "type": "boolean" }, "hasOtherPlan": { "type": "boolean" }, "isCreditEligible": { "type": "boolean" }, "wasCreditEligible": { "type": "boolean" }, "isPregnant": { "type": "boolean" }, "usesTobacco": { "type": "boolean" }, "isTribalMember": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] }, "program": { "$ref": "#/$defs/Program" }, "pastUse": { "type": "string", "enum": ["low", "medium", "high"] }, "careYear": { "$ref": "#/$defs/CareYearName" }, "care": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "$ref": "#/$defs/Care" } } }, "drugs": { "type": "array", "maxItems": 30, "if": { "minItems": 31 }, "else": { "items": { "$ref": "#/$defs/Prescription" } } } } };
+var schema340 = { "type": "string", "enum": ["low", "medium", "high", "diabetes", "birth"] };
+function validate187(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14614,7 +15254,7 @@ function validate163(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/rxcui", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern118.test(data0)) {
+        if (!pattern127.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/rxcui", keyword: "pattern", params: { pattern: "^[1-9][0-9]*$" }, message: 'must match pattern "' + "^[1-9][0-9]*$" + '"' });
         }
       } else {
@@ -14651,10 +15291,10 @@ function validate163(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate163.errors = vErrors;
+  validate187.errors = vErrors;
   return errors === 0;
 }
-function validate160(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate184(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14662,7 +15302,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "age" }, message: "must have required property '" + "age" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema314.properties, key0)) {
+      if (!func3.call(schema338.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["age", "needsCoverage", "hasOtherPlan", "isCreditEligible", "wasCreditEligible", "isPregnant", "usesTobacco", "isTribalMember", "relationship", "program", "pastUse", "careYear", "care", "drugs"] }, message: "must NOT have additional properties" });
       }
     }
@@ -14721,7 +15361,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/relationship", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data8 === "self" || data8 === "spouse" || data8 === "dependent")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/relationship", keyword: "enum", params: { allowedValues: schema314.properties.relationship.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/relationship", keyword: "enum", params: { allowedValues: schema338.properties.relationship.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.program !== undefined && func3.call(data, "program")) {
@@ -14730,7 +15370,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/program", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data9 === "none" || data9 === "medicaid" || data9 === "medicaid-or-chip" || data9 === "medicare" || data9 === "state-program")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/program", keyword: "enum", params: { allowedValues: schema315.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/program", keyword: "enum", params: { allowedValues: schema339.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.pastUse !== undefined && func3.call(data, "pastUse")) {
@@ -14739,7 +15379,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/pastUse", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data10 === "low" || data10 === "medium" || data10 === "high")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/pastUse", keyword: "enum", params: { allowedValues: schema314.properties.pastUse.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/pastUse", keyword: "enum", params: { allowedValues: schema338.properties.pastUse.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.careYear !== undefined && func3.call(data, "careYear")) {
@@ -14748,7 +15388,7 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/careYear", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data11 === "low" || data11 === "medium" || data11 === "high" || data11 === "diabetes" || data11 === "birth")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/careYear", keyword: "enum", params: { allowedValues: schema316.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/careYear", keyword: "enum", params: { allowedValues: schema340.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.care !== undefined && func3.call(data, "care")) {
@@ -14775,8 +15415,8 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
         if (Array.isArray(data12)) {
           const len0 = data12.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate161(data12[i0], { instancePath: instancePath + "/care/" + i0, parentData: data12, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate161.errors : append(vErrors, validate161.errors);
+            if (!validate185(data12[i0], { instancePath: instancePath + "/care/" + i0, parentData: data12, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate185.errors : append(vErrors, validate185.errors);
               errors = vErrors.length;
             }
           }
@@ -14819,8 +15459,8 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
         if (Array.isArray(data14)) {
           const len1 = data14.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate163(data14[i1], { instancePath: instancePath + "/drugs/" + i1, parentData: data14, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate163.errors : append(vErrors, validate163.errors);
+            if (!validate187(data14[i1], { instancePath: instancePath + "/drugs/" + i1, parentData: data14, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate187.errors : append(vErrors, validate187.errors);
               errors = vErrors.length;
             }
           }
@@ -14842,10 +15482,10 @@ function validate160(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate160.errors = vErrors;
+  validate184.errors = vErrors;
   return errors === 0;
 }
-function validate1408(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1469(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14853,7 +15493,7 @@ function validate1408(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "people" }, message: "must have required property '" + "people" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema308.properties, key0)) {
+      if (!func3.call(schema332.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planYear", "effectiveDate", "county", "zipCode", "org", "income", "monthlyIncome", "jobOffer", "householdSize", "people", "benchmark", "credit", "currentPlan", "previousIncome", "hasCatastrophicExemption", "coverage", "market", "exchange", "filter", "services", "sort", "offset", "limit", "include"] }, message: "must NOT have additional properties" });
       }
     }
@@ -14874,7 +15514,7 @@ function validate1408(data, { instancePath = "", parentData, parentDataProperty,
     if (data.effectiveDate !== undefined && func3.call(data, "effectiveDate")) {
       let data1 = data.effectiveDate;
       if (typeof data1 === "string") {
-        if (!pattern17.test(data1)) {
+        if (!pattern19.test(data1)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/effectiveDate", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -14890,7 +15530,7 @@ function validate1408(data, { instancePath = "", parentData, parentDataProperty,
         if (data2.length < 10 && func0(data2) < 5) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
         }
-        if (!pattern29.test(data2)) {
+        if (!pattern31.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/county", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
         }
       } else {
@@ -14906,7 +15546,7 @@ function validate1408(data, { instancePath = "", parentData, parentDataProperty,
         if (data3.length < 10 && func0(data3) < 5) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCode", keyword: "minLength", params: { limit: 5 }, message: "must NOT have fewer than 5 characters" });
         }
-        if (!pattern29.test(data3)) {
+        if (!pattern31.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/zipCode", keyword: "pattern", params: { pattern: "^[0-9]{5}$" }, message: 'must match pattern "' + "^[0-9]{5}$" + '"' });
         }
       } else {
@@ -14922,7 +15562,7 @@ function validate1408(data, { instancePath = "", parentData, parentDataProperty,
         if (data4.length < 2 && func0(data4) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data4)) {
+        if (!pattern7.test(data4)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -15048,8 +15688,8 @@ function validate1408(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data12)) {
           const len0 = data12.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate160(data12[i0], { instancePath: instancePath + "/people/" + i0, parentData: data12, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate160.errors : append(vErrors, validate160.errors);
+            if (!validate184(data12[i0], { instancePath: instancePath + "/people/" + i0, parentData: data12, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate184.errors : append(vErrors, validate184.errors);
               errors = vErrors.length;
             }
           }
@@ -15137,7 +15777,7 @@ function validate1408(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/coverage", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data19 === "medical" || data19 === "dental")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/coverage", keyword: "enum", params: { allowedValues: schema308.properties.coverage.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/coverage", keyword: "enum", params: { allowedValues: schema332.properties.coverage.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
@@ -15146,7 +15786,7 @@ function validate1408(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data20 === "individual" || data20 === "small-group")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "enum", params: { allowedValues: schema308.properties.market.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/market", keyword: "enum", params: { allowedValues: schema332.properties.market.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.exchange !== undefined && func3.call(data, "exchange")) {
@@ -15155,12 +15795,12 @@ function validate1408(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/exchange", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data21 === "on" || data21 === "off" || data21 === "any")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/exchange", keyword: "enum", params: { allowedValues: schema308.properties.exchange.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/exchange", keyword: "enum", params: { allowedValues: schema332.properties.exchange.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate166(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate166.errors : append(vErrors, validate166.errors);
+      if (!validate190(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate190.errors : append(vErrors, validate190.errors);
         errors = vErrors.length;
       }
     }
@@ -15193,7 +15833,7 @@ function validate1408(data, { instancePath = "", parentData, parentDataProperty,
               if (data24.length > 64 && func0(data24) > 64) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/services/" + i1, keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters" });
               }
-              if (!pattern37.test(data24)) {
+              if (!pattern39.test(data24)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/services/" + i1, keyword: "pattern", params: { pattern: "^[a-z0-9][a-z0-9-]*$" }, message: 'must match pattern "' + "^[a-z0-9][a-z0-9-]*$" + '"' });
               }
             } else {
@@ -15221,7 +15861,7 @@ function validate1408(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data25 === "netPremium" || data25 === "premium" || data25 === "yearlyCost" || data25 === "worstCase" || data25 === "deductible" || data25 === "outOfPocketLimit" || data25 === "expectedYearlyCost")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort", keyword: "enum", params: { allowedValues: schema308.properties.sort.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort", keyword: "enum", params: { allowedValues: schema332.properties.sort.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.offset !== undefined && func3.call(data, "offset")) {
@@ -15281,7 +15921,7 @@ function validate1408(data, { instancePath = "", parentData, parentDataProperty,
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/include/" + i2, keyword: "type", params: { type: "string" }, message: "must be string" });
             }
             if (!(data29 === "facets" || data29 === "careYears" || data29 === "previousPlans" || data29 === "picks" || data29 === "expectedCost" || data29 === "byIncome")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/include/" + i2, keyword: "enum", params: { allowedValues: schema308.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/include/" + i2, keyword: "enum", params: { allowedValues: schema332.properties.include.else.items.enum }, message: "must be equal to one of the allowed values" });
             }
           }
         }
@@ -15302,22 +15942,22 @@ function validate1408(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1408.errors = vErrors;
+  validate1469.errors = vErrors;
   return errors === 0;
 }
-function validate1407(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1468(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1408(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1408.errors : append(vErrors, validate1408.errors);
+  if (!validate1469(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1469.errors : append(vErrors, validate1469.errors);
     errors = vErrors.length;
   }
-  validate1407.errors = vErrors;
+  validate1468.errors = vErrors;
   return errors === 0;
 }
-var checkRebuild = validate1412;
-var schema704 = { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "generation": { "type": "string" }, "mapping": { "type": "string" }, "startedBy": { "$ref": "#/$defs/Actor" }, "requestedAt": { "type": "string", "format": "date-time" }, "beganAt": { "type": "string", "format": "date-time" }, "endedAt": { "type": "string", "format": "date-time" }, "outcome": { "type": "string", "enum": ["finished", "failed", "abandoned"] }, "reason": { "type": "string" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejections": { "type": "object", "additionalProperties": false, "required": ["count", "isComplete", "items"], "properties": { "count": { "type": "integer", "minimum": 0 }, "isComplete": { "type": "boolean" }, "items": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "reason"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "reason": { "type": "string" } } } } } } } } };
-function validate1413(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRebuild = validate1473;
+var schema754 = { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "generation": { "type": "string" }, "mapping": { "type": "string" }, "startedBy": { "$ref": "#/$defs/Actor" }, "requestedAt": { "type": "string", "format": "date-time" }, "beganAt": { "type": "string", "format": "date-time" }, "endedAt": { "type": "string", "format": "date-time" }, "outcome": { "type": "string", "enum": ["finished", "failed", "abandoned"] }, "reason": { "type": "string" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejections": { "type": "object", "additionalProperties": false, "required": ["count", "isComplete", "items"], "properties": { "count": { "type": "integer", "minimum": 0 }, "isComplete": { "type": "boolean" }, "items": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "reason"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "reason": { "type": "string" } } } } } } } } };
+function validate1474(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15343,14 +15983,14 @@ function validate1413(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "rejections" }, message: "must have required property '" + "rejections" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema704.properties, key0)) {
+      if (!func3.call(schema754.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["rebuildId", "state", "generation", "mapping", "startedBy", "requestedAt", "beganAt", "endedAt", "outcome", "reason", "plans", "rejections"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.rebuildId !== undefined && func3.call(data, "rebuildId")) {
       let data0 = data.rebuildId;
       if (typeof data0 === "string") {
-        if (!pattern176.test(data0)) {
+        if (!pattern190.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuildId", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' });
         }
       } else {
@@ -15363,7 +16003,7 @@ function validate1413(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "wanted" || data1 === "filling" || data1 === "auditing" || data1 === "swapping" || data1 === "abandoning" || data1 === "ended")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema695.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/state", keyword: "enum", params: { allowedValues: schema745.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.generation !== undefined && func3.call(data, "generation")) {
@@ -15417,7 +16057,7 @@ function validate1413(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data8 === "finished" || data8 === "failed" || data8 === "abandoned")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "enum", params: { allowedValues: schema704.properties.outcome.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "enum", params: { allowedValues: schema754.properties.outcome.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.reason !== undefined && func3.call(data, "reason")) {
@@ -15599,35 +16239,35 @@ function validate1413(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1413.errors = vErrors;
+  validate1474.errors = vErrors;
   return errors === 0;
 }
-function validate1412(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1473(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1413(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1413.errors : append(vErrors, validate1413.errors);
+  if (!validate1474(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1474.errors : append(vErrors, validate1474.errors);
     errors = vErrors.length;
   }
-  validate1412.errors = vErrors;
+  validate1473.errors = vErrors;
   return errors === 0;
 }
-var checkRebuildId = validate1415;
-function validate1415(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRebuildId = validate1476;
+function validate1476(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern176.test(data)) {
+    if (!pattern190.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1415.errors = vErrors;
+  validate1476.errors = vErrors;
   return errors === 0;
 }
-var checkRedriveCount = validate1416;
-function validate1416(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRedriveCount = validate1477;
+function validate1477(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15653,11 +16293,11 @@ function validate1416(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1416.errors = vErrors;
+  validate1477.errors = vErrors;
   return errors === 0;
 }
-var checkRetryAfter = validate1289;
-function validate1289(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRetryAfter = validate1338;
+function validate1338(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -15668,12 +16308,11 @@ function validate1289(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1289.errors = vErrors;
+  validate1338.errors = vErrors;
   return errors === 0;
 }
-var checkRevision = validate1417;
-var schema646 = { "type": "string", "enum": ["create", "replace", "patch", "delete", "repair"] };
-function validate1418(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevision = validate1478;
+function validate1479(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15720,7 +16359,7 @@ function validate1418(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema646.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema670.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.at !== undefined && func3.call(data, "at")) {
@@ -15739,25 +16378,9 @@ function validate1418(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.statedByClient !== undefined && func3.call(data, "statedByClient")) {
-      let data4 = data.statedByClient;
-      if (data4 && typeof data4 == "object" && !Array.isArray(data4)) {
-        for (const key1 of Object.keys(data4)) {
-          if (!(key1 === "onBehalfOf" || key1 === "reason")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["onBehalfOf", "reason"] }, message: "must NOT have additional properties" });
-          }
-        }
-        if (data4.onBehalfOf !== undefined && func3.call(data4, "onBehalfOf")) {
-          if (typeof data4.onBehalfOf !== "string") {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient/onBehalfOf", keyword: "type", params: { type: "string" }, message: "must be string" });
-          }
-        }
-        if (data4.reason !== undefined && func3.call(data4, "reason")) {
-          if (typeof data4.reason !== "string") {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
-          }
-        }
-      } else {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient", keyword: "type", params: { type: "object" }, message: "must be object" });
+      if (!validate330(data.statedByClient, { instancePath: instancePath + "/statedByClient", parentData: data, parentDataProperty: "statedByClient", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate330.errors : append(vErrors, validate330.errors);
+        errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
@@ -15766,31 +16389,31 @@ function validate1418(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.plan !== undefined && func3.call(data, "plan")) {
-      let data8 = data.plan;
-      const _errs25 = errors;
-      let valid7 = false;
+      let data6 = data.plan;
+      const _errs18 = errors;
+      let valid5 = false;
       const _mark0 = errors;
-      const _errs26 = errors;
-      if (!validate77(data8, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate77.errors : append(vErrors, validate77.errors);
+      const _errs19 = errors;
+      if (!validate80(data6, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate80.errors : append(vErrors, validate80.errors);
         errors = vErrors.length;
       }
-      var _valid0 = _errs26 === errors;
-      valid7 = valid7 || _valid0;
+      var _valid0 = _errs19 === errors;
+      valid5 = valid5 || _valid0;
       const _mark1 = errors;
-      const _errs27 = errors;
-      if (data8 !== null) {
+      const _errs20 = errors;
+      if (data6 !== null) {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/plan", keyword: "type", params: { type: "null" }, message: "must be null" });
       }
-      var _valid1 = _errs27 === errors;
-      valid7 = valid7 || _valid1;
+      var _valid1 = _errs20 === errors;
+      valid5 = valid5 || _valid1;
       const _mark2 = errors;
-      if (!valid7) {
-        const _chosen0 = func91(data8, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
-        errors = _errs25;
+      if (!valid5) {
+        const _chosen0 = func92(data6, instancePath + "/plan", vErrors, [_mark0, _mark1, _mark2]);
+        errors = _errs18;
         if (vErrors !== null) {
-          if (_errs25) {
-            vErrors.length = _errs25;
+          if (_errs18) {
+            vErrors.length = _errs18;
           } else {
             vErrors = null;
           }
@@ -15802,10 +16425,10 @@ function validate1418(data, { instancePath = "", parentData, parentDataProperty,
           errors = vErrors.length;
         }
       } else {
-        errors = _errs25;
+        errors = _errs18;
         if (vErrors !== null) {
-          if (_errs25) {
-            vErrors.length = _errs25;
+          if (_errs18) {
+            vErrors.length = _errs18;
           } else {
             vErrors = null;
           }
@@ -15815,21 +16438,21 @@ function validate1418(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1418.errors = vErrors;
+  validate1479.errors = vErrors;
   return errors === 0;
 }
-function validate1417(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1478(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1418(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1418.errors : append(vErrors, validate1418.errors);
+  if (!validate1479(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1479.errors : append(vErrors, validate1479.errors);
     errors = vErrors.length;
   }
-  validate1417.errors = vErrors;
+  validate1478.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionNumber = validate1421;
-function validate1421(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionNumber = validate1483;
+function validate1483(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -15843,11 +16466,24 @@ function validate1421(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1421.errors = vErrors;
+  validate1483.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionPage = validate1422;
-function validate305(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionOperation = validate1484;
+function validate1484(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (typeof data !== "string") {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
+  }
+  if (!(data === "create" || data === "replace" || data === "patch" || data === "delete" || data === "repair")) {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema670.enum }, message: "must be equal to one of the allowed values" });
+  }
+  validate1484.errors = vErrors;
+  return errors === 0;
+}
+var checkRevisionPage = validate1485;
+function validate329(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15891,7 +16527,7 @@ function validate305(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "create" || data1 === "replace" || data1 === "patch" || data1 === "delete" || data1 === "repair")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema646.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operation", keyword: "enum", params: { allowedValues: schema670.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.at !== undefined && func3.call(data, "at")) {
@@ -15910,25 +16546,9 @@ function validate305(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.statedByClient !== undefined && func3.call(data, "statedByClient")) {
-      let data4 = data.statedByClient;
-      if (data4 && typeof data4 == "object" && !Array.isArray(data4)) {
-        for (const key1 of Object.keys(data4)) {
-          if (!(key1 === "onBehalfOf" || key1 === "reason")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient", keyword: "additionalProperties", params: { additionalProperty: key1, allowed: ["onBehalfOf", "reason"] }, message: "must NOT have additional properties" });
-          }
-        }
-        if (data4.onBehalfOf !== undefined && func3.call(data4, "onBehalfOf")) {
-          if (typeof data4.onBehalfOf !== "string") {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient/onBehalfOf", keyword: "type", params: { type: "string" }, message: "must be string" });
-          }
-        }
-        if (data4.reason !== undefined && func3.call(data4, "reason")) {
-          if (typeof data4.reason !== "string") {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
-          }
-        }
-      } else {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/statedByClient", keyword: "type", params: { type: "object" }, message: "must be object" });
+      if (!validate330(data.statedByClient, { instancePath: instancePath + "/statedByClient", parentData: data, parentDataProperty: "statedByClient", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate330.errors : append(vErrors, validate330.errors);
+        errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
@@ -15939,10 +16559,10 @@ function validate305(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate305.errors = vErrors;
+  validate329.errors = vErrors;
   return errors === 0;
 }
-function validate1423(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1486(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15978,8 +16598,8 @@ function validate1423(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate305(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate305.errors : append(vErrors, validate305.errors);
+            if (!validate329(data0[i0], { instancePath: instancePath + "/items/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate329.errors : append(vErrors, validate329.errors);
               errors = vErrors.length;
             }
           }
@@ -16006,26 +16626,26 @@ function validate1423(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1423.errors = vErrors;
+  validate1486.errors = vErrors;
   return errors === 0;
 }
-function validate1422(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1485(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1423(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1423.errors : append(vErrors, validate1423.errors);
+  if (!validate1486(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1486.errors : append(vErrors, validate1486.errors);
     errors = vErrors.length;
   }
-  validate1422.errors = vErrors;
+  validate1485.errors = vErrors;
   return errors === 0;
 }
-var checkSearchRequest = validate1426;
-var schema767 = { "type": "object", "additionalProperties": false, "properties": { "query": { "$ref": "#/$defs/SearchQuery" }, "size": { "type": "integer", "minimum": 0, "maximum": 100 }, "from": { "type": "integer", "minimum": 0, "maximum": 9900 }, "sort": { "$ref": "#/$defs/SearchSort" }, "aggs": { "$ref": "#/$defs/SearchAggregations" }, "highlight": { "$ref": "#/$defs/SearchHighlight" }, "_source": { "$ref": "#/$defs/SearchSource" }, "track_total_hits": { "anyOf": [{ "title": "a boolean", "type": "boolean" }, { "title": "an integer from 1 to 100000", "type": "integer", "minimum": 1, "maximum": 1e5 }] }, "paged": { "type": "boolean" }, "cursor": { "type": "string", "minLength": 1, "maxLength": 32768 } } };
-var schema768 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "match": { "$ref": "#/$defs/MatchClause" }, "match_phrase": { "$ref": "#/$defs/MatchPhraseClause" }, "multi_match": { "$ref": "#/$defs/MultiMatchClause" }, "term": { "$ref": "#/$defs/TermClause" }, "terms": { "$ref": "#/$defs/TermsClause" }, "range": { "$ref": "#/$defs/RangeClause" }, "exists": { "$ref": "#/$defs/ExistsClause" }, "prefix": { "$ref": "#/$defs/PrefixClause" }, "wildcard": { "$ref": "#/$defs/WildcardClause" }, "fuzzy": { "$ref": "#/$defs/FuzzyClause" }, "ids": { "$ref": "#/$defs/IdsClause" }, "bool": { "$ref": "#/$defs/BoolClause" }, "has_child": { "$ref": "#/$defs/HasChildClause" }, "has_parent": { "$ref": "#/$defs/HasParentClause" }, "parent_id": { "$ref": "#/$defs/ParentIdClause" }, "match_all": { "$ref": "#/$defs/MatchAllClause" } } };
-var schema769 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "anyOf": [{ "title": "a string", "$ref": "#/$defs/MatchWords" }, { "title": "a number", "$ref": "#/$defs/MatchNumber" }, { "title": "a boolean", "$ref": "#/$defs/MatchFlag" }] } }, "properties": { "_id": { "$ref": "#/$defs/MatchWhole" }, "planId": { "$ref": "#/$defs/MatchWhole" }, "attributes": { "$ref": "#/$defs/MatchWhole" }, "_org": { "$ref": "#/$defs/MatchWhole" }, "objectId": { "$ref": "#/$defs/MatchWhole" }, "objectType": { "$ref": "#/$defs/MatchWhole" }, "planType": { "$ref": "#/$defs/MatchWhole" }, "creationDate": { "$ref": "#/$defs/MatchDate" }, "planName": { "$ref": "#/$defs/MatchWords" }, "planName.keyword": { "$ref": "#/$defs/MatchWhole" }, "issuer": { "$ref": "#/$defs/MatchWhole" }, "planYear": { "$ref": "#/$defs/MatchNumber" }, "validFrom": { "$ref": "#/$defs/MatchDate" }, "validTo": { "$ref": "#/$defs/MatchDate" }, "state": { "$ref": "#/$defs/MatchWhole" }, "market": { "$ref": "#/$defs/MatchWhole" }, "metalLevel": { "$ref": "#/$defs/MatchWhole" }, "birthCost": { "$ref": "#/$defs/MatchNumber" }, "diabetesCost": { "$ref": "#/$defs/MatchNumber" }, "fractureCost": { "$ref": "#/$defs/MatchNumber" }, "deductible": { "$ref": "#/$defs/MatchNumber" }, "copay": { "$ref": "#/$defs/MatchNumber" }, "familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "name": { "$ref": "#/$defs/MatchWords" }, "name.keyword": { "$ref": "#/$defs/MatchWhole" }, "code": { "$ref": "#/$defs/MatchWhole" }, "covered": { "$ref": "#/$defs/MatchFlag" }, "coinsurance": { "$ref": "#/$defs/MatchNumber" }, "deductibleApplies": { "$ref": "#/$defs/MatchWhole" } } };
-var pattern199 = new RegExp("^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$", "u");
-var pattern202 = new RegExp("^(AUTO|auto|[012])$", "u");
-function validate385(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSearchRequest = validate1489;
+var schema815 = { "type": "object", "additionalProperties": false, "properties": { "query": { "$ref": "#/$defs/SearchQuery" }, "size": { "type": "integer", "minimum": 0, "maximum": 100 }, "from": { "type": "integer", "minimum": 0, "maximum": 9900 }, "sort": { "$ref": "#/$defs/SearchSort" }, "aggs": { "$ref": "#/$defs/SearchAggregations" }, "highlight": { "$ref": "#/$defs/SearchHighlight" }, "_source": { "$ref": "#/$defs/SearchSource" }, "track_total_hits": { "anyOf": [{ "title": "a boolean", "type": "boolean" }, { "title": "an integer from 1 to 100000", "type": "integer", "minimum": 1, "maximum": 1e5 }] }, "paged": { "type": "boolean" }, "cursor": { "type": "string", "minLength": 1, "maxLength": 32768 } } };
+var schema816 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "match": { "$ref": "#/$defs/MatchClause" }, "match_phrase": { "$ref": "#/$defs/MatchPhraseClause" }, "multi_match": { "$ref": "#/$defs/MultiMatchClause" }, "term": { "$ref": "#/$defs/TermClause" }, "terms": { "$ref": "#/$defs/TermsClause" }, "range": { "$ref": "#/$defs/RangeClause" }, "exists": { "$ref": "#/$defs/ExistsClause" }, "prefix": { "$ref": "#/$defs/PrefixClause" }, "wildcard": { "$ref": "#/$defs/WildcardClause" }, "fuzzy": { "$ref": "#/$defs/FuzzyClause" }, "ids": { "$ref": "#/$defs/IdsClause" }, "bool": { "$ref": "#/$defs/BoolClause" }, "has_child": { "$ref": "#/$defs/HasChildClause" }, "has_parent": { "$ref": "#/$defs/HasParentClause" }, "parent_id": { "$ref": "#/$defs/ParentIdClause" }, "match_all": { "$ref": "#/$defs/MatchAllClause" } } };
+var schema817 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "anyOf": [{ "title": "a string", "$ref": "#/$defs/MatchWords" }, { "title": "a number", "$ref": "#/$defs/MatchNumber" }, { "title": "a boolean", "$ref": "#/$defs/MatchFlag" }] } }, "properties": { "_id": { "$ref": "#/$defs/MatchWhole" }, "planId": { "$ref": "#/$defs/MatchWhole" }, "attributes": { "$ref": "#/$defs/MatchWhole" }, "_org": { "$ref": "#/$defs/MatchWhole" }, "objectId": { "$ref": "#/$defs/MatchWhole" }, "objectType": { "$ref": "#/$defs/MatchWhole" }, "planType": { "$ref": "#/$defs/MatchWhole" }, "creationDate": { "$ref": "#/$defs/MatchDate" }, "planName": { "$ref": "#/$defs/MatchWords" }, "planName.keyword": { "$ref": "#/$defs/MatchWhole" }, "issuer": { "$ref": "#/$defs/MatchWhole" }, "planYear": { "$ref": "#/$defs/MatchNumber" }, "validFrom": { "$ref": "#/$defs/MatchDate" }, "validTo": { "$ref": "#/$defs/MatchDate" }, "state": { "$ref": "#/$defs/MatchWhole" }, "market": { "$ref": "#/$defs/MatchWhole" }, "metalLevel": { "$ref": "#/$defs/MatchWhole" }, "birthCost": { "$ref": "#/$defs/MatchNumber" }, "diabetesCost": { "$ref": "#/$defs/MatchNumber" }, "fractureCost": { "$ref": "#/$defs/MatchNumber" }, "deductible": { "$ref": "#/$defs/MatchNumber" }, "copay": { "$ref": "#/$defs/MatchNumber" }, "familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "name": { "$ref": "#/$defs/MatchWords" }, "name.keyword": { "$ref": "#/$defs/MatchWhole" }, "code": { "$ref": "#/$defs/MatchWhole" }, "covered": { "$ref": "#/$defs/MatchFlag" }, "coinsurance": { "$ref": "#/$defs/MatchNumber" }, "deductibleApplies": { "$ref": "#/$defs/MatchWhole" } } };
+var pattern213 = new RegExp("^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$", "u");
+var pattern216 = new RegExp("^(AUTO|auto|[012])$", "u");
+function validate433(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16046,7 +16666,7 @@ function validate385(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data0)) {
+        if (!pattern30.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -16091,7 +16711,7 @@ function validate385(data, { instancePath = "", parentData, parentDataProperty, 
         if (data2.length > 4 && func0(data2) > 4) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "maxLength", params: { limit: 4 }, message: "must NOT have more than 4 characters" });
         }
-        if (!pattern202.test(data2)) {
+        if (!pattern216.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "pattern", params: { pattern: "^(AUTO|auto|[012])$" }, message: 'must match pattern "' + "^(AUTO|auto|[012])$" + '"' });
         }
       } else {
@@ -16101,7 +16721,7 @@ function validate385(data, { instancePath = "", parentData, parentDataProperty, 
       valid4 = valid4 || _valid1;
       const _mark2 = errors;
       if (!valid4) {
-        const _chosen0 = func91(data2, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data2, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs10;
         if (vErrors !== null) {
           if (_errs10) {
@@ -16144,10 +16764,10 @@ function validate385(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate385.errors = vErrors;
+  validate433.errors = vErrors;
   return errors === 0;
 }
-function validate384(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate432(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16161,7 +16781,7 @@ function validate384(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.length < 2 && func0(data) < 1) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
     }
-    if (!pattern28.test(data)) {
+    if (!pattern30.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
     }
   } else {
@@ -16171,15 +16791,15 @@ function validate384(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate385(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate385.errors : append(vErrors, validate385.errors);
+  if (!validate433(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate433.errors : append(vErrors, validate433.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -16204,10 +16824,10 @@ function validate384(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate384.errors = vErrors;
+  validate432.errors = vErrors;
   return errors === 0;
 }
-function validate395(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate443(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16226,7 +16846,7 @@ function validate395(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark0 = errors;
       const _errs6 = errors;
       if (typeof data0 === "string") {
-        if (!pattern16.test(data0)) {
+        if (!pattern18.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -16237,7 +16857,7 @@ function validate395(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark1 = errors;
       const _errs8 = errors;
       if (typeof data0 === "string") {
-        if (!pattern17.test(data0)) {
+        if (!pattern19.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -16247,7 +16867,7 @@ function validate395(data, { instancePath = "", parentData, parentDataProperty, 
       valid2 = valid2 || _valid1;
       const _mark2 = errors;
       if (!valid2) {
-        const _chosen0 = func91(data0, instancePath + "/query", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data0, instancePath + "/query", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs5;
         if (vErrors !== null) {
           if (_errs5) {
@@ -16299,10 +16919,10 @@ function validate395(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate395.errors = vErrors;
+  validate443.errors = vErrors;
   return errors === 0;
 }
-function validate394(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate442(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16314,7 +16934,7 @@ function validate394(data, { instancePath = "", parentData, parentDataProperty, 
   const _mark1 = errors;
   const _errs5 = errors;
   if (typeof data === "string") {
-    if (!pattern16.test(data)) {
+    if (!pattern18.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
     }
   } else {
@@ -16325,7 +16945,7 @@ function validate394(data, { instancePath = "", parentData, parentDataProperty, 
   const _mark2 = errors;
   const _errs7 = errors;
   if (typeof data === "string") {
-    if (!pattern17.test(data)) {
+    if (!pattern19.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
     }
   } else {
@@ -16335,7 +16955,7 @@ function validate394(data, { instancePath = "", parentData, parentDataProperty, 
   valid2 = valid2 || _valid2;
   const _mark3 = errors;
   if (!valid2) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
     errors = _errs4;
     if (vErrors !== null) {
       if (_errs4) {
@@ -16374,15 +16994,15 @@ function validate394(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate395(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate395.errors : append(vErrors, validate395.errors);
+  if (!validate443(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate443.errors : append(vErrors, validate443.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
   valid0 = valid0 || _valid3;
   const _mark5 = errors;
   if (!valid0) {
-    const _chosen1 = func91(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
+    const _chosen1 = func92(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -16407,11 +17027,11 @@ function validate394(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate394.errors = vErrors;
+  validate442.errors = vErrors;
   return errors === 0;
 }
-var schema782 = { "type": "object", "additionalProperties": false, "required": ["query"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" }, "fuzziness": { "$ref": "#/$defs/Fuzziness" }, "prefix_length": { "$ref": "#/$defs/PrefixLength" } } };
-function validate399(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema830 = { "type": "object", "additionalProperties": false, "required": ["query"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" }, "fuzziness": { "$ref": "#/$defs/Fuzziness" }, "prefix_length": { "$ref": "#/$defs/PrefixLength" } } };
+function validate447(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16432,7 +17052,7 @@ function validate399(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data0)) {
+        if (!pattern30.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -16445,7 +17065,7 @@ function validate399(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "or" || data1 === "and")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema782.properties.operator.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema830.properties.operator.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.boost !== undefined && func3.call(data, "boost")) {
@@ -16486,7 +17106,7 @@ function validate399(data, { instancePath = "", parentData, parentDataProperty, 
         if (data3.length > 4 && func0(data3) > 4) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "maxLength", params: { limit: 4 }, message: "must NOT have more than 4 characters" });
         }
-        if (!pattern202.test(data3)) {
+        if (!pattern216.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "pattern", params: { pattern: "^(AUTO|auto|[012])$" }, message: 'must match pattern "' + "^(AUTO|auto|[012])$" + '"' });
         }
       } else {
@@ -16496,7 +17116,7 @@ function validate399(data, { instancePath = "", parentData, parentDataProperty, 
       valid4 = valid4 || _valid1;
       const _mark2 = errors;
       if (!valid4) {
-        const _chosen0 = func91(data3, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data3, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs12;
         if (vErrors !== null) {
           if (_errs12) {
@@ -16539,10 +17159,10 @@ function validate399(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate399.errors = vErrors;
+  validate447.errors = vErrors;
   return errors === 0;
 }
-function validate398(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate446(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16556,7 +17176,7 @@ function validate398(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.length < 2 && func0(data) < 1) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
     }
-    if (!pattern28.test(data)) {
+    if (!pattern30.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
     }
   } else {
@@ -16566,15 +17186,15 @@ function validate398(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate399(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate399.errors : append(vErrors, validate399.errors);
+  if (!validate447(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate447.errors : append(vErrors, validate447.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -16599,10 +17219,10 @@ function validate398(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate398.errors = vErrors;
+  validate446.errors = vErrors;
   return errors === 0;
 }
-function validate405(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate453(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16636,10 +17256,10 @@ function validate405(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate405.errors = vErrors;
+  validate453.errors = vErrors;
   return errors === 0;
 }
-function validate404(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate452(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16653,15 +17273,15 @@ function validate404(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate405(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate405.errors : append(vErrors, validate405.errors);
+  if (!validate453(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate453.errors : append(vErrors, validate453.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -16686,10 +17306,10 @@ function validate404(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate404.errors = vErrors;
+  validate452.errors = vErrors;
   return errors === 0;
 }
-function validate430(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate478(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16722,10 +17342,10 @@ function validate430(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate430.errors = vErrors;
+  validate478.errors = vErrors;
   return errors === 0;
 }
-function validate429(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate477(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -16739,15 +17359,15 @@ function validate429(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate430(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate430.errors : append(vErrors, validate430.errors);
+  if (!validate478(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate478.errors : append(vErrors, validate478.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -16772,10 +17392,10 @@ function validate429(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate429.errors = vErrors;
+  validate477.errors = vErrors;
   return errors === 0;
 }
-function validate383(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate431(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16786,258 +17406,258 @@ function validate383(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!(func3.call(schema769.properties, key0) || pattern199.test(key0))) {
+      if (!(func3.call(schema817.properties, key0) || pattern213.test(key0))) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "attributes", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate384(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+      if (!validate432(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate384(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+      if (!validate432(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
         errors = vErrors.length;
       }
     }
     if (data.attributes !== undefined && func3.call(data, "attributes")) {
-      if (!validate384(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+      if (!validate432(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate384(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+      if (!validate432(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate384(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+      if (!validate432(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate384(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+      if (!validate432(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate384(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+      if (!validate432(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate394(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate394.errors : append(vErrors, validate394.errors);
+      if (!validate442(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
         errors = vErrors.length;
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate398(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate398.errors : append(vErrors, validate398.errors);
+      if (!validate446(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate446.errors : append(vErrors, validate446.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate384(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+      if (!validate432(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate384(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+      if (!validate432(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate404(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate452(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate394(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate394.errors : append(vErrors, validate394.errors);
+      if (!validate442(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate394(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate394.errors : append(vErrors, validate394.errors);
+      if (!validate442(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate442.errors : append(vErrors, validate442.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate384(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+      if (!validate432(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate384(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+      if (!validate432(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate384(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+      if (!validate432(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate404(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate452(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate404(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate452(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate404(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate452(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate404(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate452(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate404(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate452(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate404(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate452(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate404(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate452(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate404(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate452(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate404(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate452(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate404(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate452(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate404(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate452(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate404(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate452(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate404(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate452(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate398(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate398.errors : append(vErrors, validate398.errors);
+      if (!validate446(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate446.errors : append(vErrors, validate446.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate384(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+      if (!validate432(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate384(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+      if (!validate432(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate429(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
+      if (!validate477(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate477.errors : append(vErrors, validate477.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate404(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+      if (!validate452(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate384(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate384.errors : append(vErrors, validate384.errors);
+      if (!validate432(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate432.errors : append(vErrors, validate432.errors);
         errors = vErrors.length;
       }
     }
     for (const key1 of Object.keys(data)) {
-      if (pattern199.test(key1)) {
+      if (pattern213.test(key1)) {
         let data36 = data[key1];
         const _errs39 = errors;
         let valid2 = false;
         const _mark0 = errors;
         const _errs40 = errors;
-        if (!validate398(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate398.errors : append(vErrors, validate398.errors);
+        if (!validate446(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate446.errors : append(vErrors, validate446.errors);
           errors = vErrors.length;
         }
         var _valid0 = _errs40 === errors;
         valid2 = valid2 || _valid0;
         const _mark1 = errors;
         const _errs41 = errors;
-        if (!validate404(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate404.errors : append(vErrors, validate404.errors);
+        if (!validate452(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate452.errors : append(vErrors, validate452.errors);
           errors = vErrors.length;
         }
         var _valid1 = _errs41 === errors;
         valid2 = valid2 || _valid1;
         const _mark2 = errors;
         const _errs42 = errors;
-        if (!validate429(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate429.errors : append(vErrors, validate429.errors);
+        if (!validate477(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate477.errors : append(vErrors, validate477.errors);
           errors = vErrors.length;
         }
         var _valid2 = _errs42 === errors;
         valid2 = valid2 || _valid2;
         const _mark3 = errors;
         if (!valid2) {
-          const _chosen0 = func91(data36, instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3]);
+          const _chosen0 = func92(data36, instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3]);
           errors = _errs39;
           if (vErrors !== null) {
             if (_errs39) {
@@ -17067,10 +17687,10 @@ function validate383(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate383.errors = vErrors;
+  validate431.errors = vErrors;
   return errors === 0;
 }
-function validate441(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate489(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17091,7 +17711,7 @@ function validate441(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data0)) {
+        if (!pattern30.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -17128,10 +17748,10 @@ function validate441(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate441.errors = vErrors;
+  validate489.errors = vErrors;
   return errors === 0;
 }
-function validate440(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate488(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17145,7 +17765,7 @@ function validate440(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.length < 2 && func0(data) < 1) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
     }
-    if (!pattern28.test(data)) {
+    if (!pattern30.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
     }
   } else {
@@ -17155,15 +17775,15 @@ function validate440(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate441(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate441.errors : append(vErrors, validate441.errors);
+  if (!validate489(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate489.errors : append(vErrors, validate489.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -17188,10 +17808,10 @@ function validate440(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate440.errors = vErrors;
+  validate488.errors = vErrors;
   return errors === 0;
 }
-function validate439(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate487(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17207,26 +17827,26 @@ function validate439(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate440(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate440.errors : append(vErrors, validate440.errors);
+      if (!validate488(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate488.errors : append(vErrors, validate488.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate440(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate440.errors : append(vErrors, validate440.errors);
+      if (!validate488(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate488.errors : append(vErrors, validate488.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate439.errors = vErrors;
+  validate487.errors = vErrors;
   return errors === 0;
 }
-var schema798 = { "type": "object", "additionalProperties": false, "required": ["query", "fields"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "fields": { "type": "array", "minItems": 1, "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/WordsField" } } }, "type": { "type": "string", "enum": ["best_fields", "most_fields", "phrase"] }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" }, "fuzziness": { "$ref": "#/$defs/Fuzziness" }, "prefix_length": { "$ref": "#/$defs/PrefixLength" } } };
-var schema800 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
-function validate446(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema846 = { "type": "object", "additionalProperties": false, "required": ["query", "fields"], "properties": { "query": { "$ref": "#/$defs/SearchText" }, "fields": { "type": "array", "minItems": 1, "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/WordsField" } } }, "type": { "type": "string", "enum": ["best_fields", "most_fields", "phrase"] }, "operator": { "type": "string", "enum": ["or", "and"] }, "boost": { "$ref": "#/$defs/Boost" }, "fuzziness": { "$ref": "#/$defs/Fuzziness" }, "prefix_length": { "$ref": "#/$defs/PrefixLength" } } };
+var schema848 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] };
+function validate494(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17250,7 +17870,7 @@ function validate446(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data0)) {
+        if (!pattern30.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/query", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -17286,7 +17906,7 @@ function validate446(data, { instancePath = "", parentData, parentDataProperty, 
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
             }
             if (!(data2 === "_org" || data2 === "objectId" || data2 === "objectType" || data2 === "planType" || data2 === "planName" || data2 === "planName.keyword" || data2 === "issuer" || data2 === "state" || data2 === "market" || data2 === "metalLevel" || data2 === "name" || data2 === "name.keyword" || data2 === "code" || data2 === "deductibleApplies")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "enum", params: { allowedValues: schema800.enum }, message: "must be equal to one of the allowed values" });
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/fields/" + i0, keyword: "enum", params: { allowedValues: schema848.enum }, message: "must be equal to one of the allowed values" });
             }
           }
         }
@@ -17313,7 +17933,7 @@ function validate446(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data3 === "best_fields" || data3 === "most_fields" || data3 === "phrase")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema798.properties.type.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema846.properties.type.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.operator !== undefined && func3.call(data, "operator")) {
@@ -17322,7 +17942,7 @@ function validate446(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data4 === "or" || data4 === "and")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema798.properties.operator.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/operator", keyword: "enum", params: { allowedValues: schema846.properties.operator.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.boost !== undefined && func3.call(data, "boost")) {
@@ -17363,7 +17983,7 @@ function validate446(data, { instancePath = "", parentData, parentDataProperty, 
         if (data6.length > 4 && func0(data6) > 4) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "maxLength", params: { limit: 4 }, message: "must NOT have more than 4 characters" });
         }
-        if (!pattern202.test(data6)) {
+        if (!pattern216.test(data6)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "pattern", params: { pattern: "^(AUTO|auto|[012])$" }, message: 'must match pattern "' + "^(AUTO|auto|[012])$" + '"' });
         }
       } else {
@@ -17373,7 +17993,7 @@ function validate446(data, { instancePath = "", parentData, parentDataProperty, 
       valid8 = valid8 || _valid2;
       const _mark2 = errors;
       if (!valid8) {
-        const _chosen0 = func91(data6, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data6, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs22;
         if (vErrors !== null) {
           if (_errs22) {
@@ -17416,11 +18036,11 @@ function validate446(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate446.errors = vErrors;
+  validate494.errors = vErrors;
   return errors === 0;
 }
-var schema804 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "anyOf": [{ "title": "a string", "$ref": "#/$defs/TermText" }, { "title": "a number", "$ref": "#/$defs/TermNumber" }, { "title": "a boolean", "$ref": "#/$defs/TermFlag" }] } }, "properties": { "_id": { "$ref": "#/$defs/TermText" }, "planId": { "$ref": "#/$defs/TermText" }, "attributes": { "$ref": "#/$defs/TermText" }, "relation": { "$ref": "#/$defs/TermRelation" }, "revision": { "$ref": "#/$defs/TermNumber" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "creationDate": { "$ref": "#/$defs/TermDate" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "planYear": { "$ref": "#/$defs/TermNumber" }, "validFrom": { "$ref": "#/$defs/TermDate" }, "validTo": { "$ref": "#/$defs/TermDate" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "birthCost": { "$ref": "#/$defs/TermNumber" }, "diabetesCost": { "$ref": "#/$defs/TermNumber" }, "fractureCost": { "$ref": "#/$defs/TermNumber" }, "deductible": { "$ref": "#/$defs/TermNumber" }, "copay": { "$ref": "#/$defs/TermNumber" }, "familyDeductible": { "$ref": "#/$defs/TermNumber" }, "drugDeductible": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermNumber" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "covered": { "$ref": "#/$defs/TermFlag" }, "coinsurance": { "$ref": "#/$defs/TermNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
-function validate450(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema852 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "anyOf": [{ "title": "a string", "$ref": "#/$defs/TermText" }, { "title": "a number", "$ref": "#/$defs/TermNumber" }, { "title": "a boolean", "$ref": "#/$defs/TermFlag" }] } }, "properties": { "_id": { "$ref": "#/$defs/TermText" }, "planId": { "$ref": "#/$defs/TermText" }, "attributes": { "$ref": "#/$defs/TermText" }, "relation": { "$ref": "#/$defs/TermRelation" }, "revision": { "$ref": "#/$defs/TermNumber" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "creationDate": { "$ref": "#/$defs/TermDate" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "planYear": { "$ref": "#/$defs/TermNumber" }, "validFrom": { "$ref": "#/$defs/TermDate" }, "validTo": { "$ref": "#/$defs/TermDate" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "birthCost": { "$ref": "#/$defs/TermNumber" }, "diabetesCost": { "$ref": "#/$defs/TermNumber" }, "fractureCost": { "$ref": "#/$defs/TermNumber" }, "deductible": { "$ref": "#/$defs/TermNumber" }, "copay": { "$ref": "#/$defs/TermNumber" }, "familyDeductible": { "$ref": "#/$defs/TermNumber" }, "drugDeductible": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermNumber" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "covered": { "$ref": "#/$defs/TermFlag" }, "coinsurance": { "$ref": "#/$defs/TermNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
+function validate498(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17441,7 +18061,7 @@ function validate450(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data0)) {
+        if (!pattern30.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -17464,10 +18084,10 @@ function validate450(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate450.errors = vErrors;
+  validate498.errors = vErrors;
   return errors === 0;
 }
-function validate449(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate497(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17481,7 +18101,7 @@ function validate449(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.length < 2 && func0(data) < 1) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
     }
-    if (!pattern28.test(data)) {
+    if (!pattern30.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
     }
   } else {
@@ -17491,15 +18111,15 @@ function validate449(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate450(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate450.errors : append(vErrors, validate450.errors);
+  if (!validate498(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate498.errors : append(vErrors, validate498.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -17524,11 +18144,11 @@ function validate449(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate449.errors = vErrors;
+  validate497.errors = vErrors;
   return errors === 0;
 }
-var schema810 = { "type": "string", "enum": ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-function validate456(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema858 = { "type": "string", "enum": ["plan", "planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+function validate504(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17546,7 +18166,7 @@ function validate456(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "plan" || data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "enum", params: { allowedValues: schema810.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "enum", params: { allowedValues: schema858.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.boost !== undefined && func3.call(data, "boost")) {
@@ -17565,10 +18185,10 @@ function validate456(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate456.errors = vErrors;
+  validate504.errors = vErrors;
   return errors === 0;
 }
-function validate455(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate503(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17579,21 +18199,21 @@ function validate455(data, { instancePath = "", parentData, parentDataProperty, 
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "plan" || data === "planCostShare" || data === "linkedPlanService" || data === "linkedService" || data === "planserviceCostShare" || data === "benefit" || data === "planCostShares" || data === "linkedPlanServices" || data === "planserviceCostShares" || data === "benefits")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema810.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema858.enum }, message: "must be equal to one of the allowed values" });
   }
   var _valid0 = _errs1 === errors;
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs4 = errors;
-  if (!validate456(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate456.errors : append(vErrors, validate456.errors);
+  if (!validate504(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate504.errors : append(vErrors, validate504.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs4 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -17618,10 +18238,10 @@ function validate455(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate455.errors = vErrors;
+  validate503.errors = vErrors;
   return errors === 0;
 }
-function validate460(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate508(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17655,10 +18275,10 @@ function validate460(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate460.errors = vErrors;
+  validate508.errors = vErrors;
   return errors === 0;
 }
-function validate459(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate507(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17672,15 +18292,15 @@ function validate459(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate460(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate460.errors : append(vErrors, validate460.errors);
+  if (!validate508(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate508.errors : append(vErrors, validate508.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -17705,10 +18325,10 @@ function validate459(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate459.errors = vErrors;
+  validate507.errors = vErrors;
   return errors === 0;
 }
-function validate468(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate516(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17727,7 +18347,7 @@ function validate468(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark0 = errors;
       const _errs6 = errors;
       if (typeof data0 === "string") {
-        if (!pattern16.test(data0)) {
+        if (!pattern18.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -17738,7 +18358,7 @@ function validate468(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark1 = errors;
       const _errs8 = errors;
       if (typeof data0 === "string") {
-        if (!pattern17.test(data0)) {
+        if (!pattern19.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -17748,7 +18368,7 @@ function validate468(data, { instancePath = "", parentData, parentDataProperty, 
       valid2 = valid2 || _valid1;
       const _mark2 = errors;
       if (!valid2) {
-        const _chosen0 = func91(data0, instancePath + "/value", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data0, instancePath + "/value", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs5;
         if (vErrors !== null) {
           if (_errs5) {
@@ -17800,10 +18420,10 @@ function validate468(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate468.errors = vErrors;
+  validate516.errors = vErrors;
   return errors === 0;
 }
-function validate467(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate515(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17815,7 +18435,7 @@ function validate467(data, { instancePath = "", parentData, parentDataProperty, 
   const _mark1 = errors;
   const _errs5 = errors;
   if (typeof data === "string") {
-    if (!pattern16.test(data)) {
+    if (!pattern18.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
     }
   } else {
@@ -17826,7 +18446,7 @@ function validate467(data, { instancePath = "", parentData, parentDataProperty, 
   const _mark2 = errors;
   const _errs7 = errors;
   if (typeof data === "string") {
-    if (!pattern17.test(data)) {
+    if (!pattern19.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
     }
   } else {
@@ -17836,7 +18456,7 @@ function validate467(data, { instancePath = "", parentData, parentDataProperty, 
   valid2 = valid2 || _valid2;
   const _mark3 = errors;
   if (!valid2) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark1, _mark2, _mark3]);
     errors = _errs4;
     if (vErrors !== null) {
       if (_errs4) {
@@ -17875,15 +18495,15 @@ function validate467(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark4 = errors;
   const _errs9 = errors;
-  if (!validate468(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate468.errors : append(vErrors, validate468.errors);
+  if (!validate516(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate516.errors : append(vErrors, validate516.errors);
     errors = vErrors.length;
   }
   var _valid3 = _errs9 === errors;
   valid0 = valid0 || _valid3;
   const _mark5 = errors;
   if (!valid0) {
-    const _chosen1 = func91(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
+    const _chosen1 = func92(data, instancePath + "", vErrors, [_mark0, _mark4, _mark5]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -17908,10 +18528,10 @@ function validate467(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate467.errors = vErrors;
+  validate515.errors = vErrors;
   return errors === 0;
 }
-function validate495(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate543(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17944,10 +18564,10 @@ function validate495(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate495.errors = vErrors;
+  validate543.errors = vErrors;
   return errors === 0;
 }
-function validate494(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate542(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -17961,15 +18581,15 @@ function validate494(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs3 = errors;
-  if (!validate495(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate495.errors : append(vErrors, validate495.errors);
+  if (!validate543(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate543.errors : append(vErrors, validate543.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -17994,10 +18614,10 @@ function validate494(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate494.errors = vErrors;
+  validate542.errors = vErrors;
   return errors === 0;
 }
-function validate448(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate496(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -18008,258 +18628,258 @@ function validate448(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!(func3.call(schema804.properties, key0) || pattern199.test(key0))) {
+      if (!(func3.call(schema852.properties, key0) || pattern213.test(key0))) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "attributes", "relation", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate449(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate449(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.attributes !== undefined && func3.call(data, "attributes")) {
-      if (!validate449(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.relation !== undefined && func3.call(data, "relation")) {
-      if (!validate455(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate455.errors : append(vErrors, validate455.errors);
+      if (!validate503(data.relation, { instancePath: instancePath + "/relation", parentData: data, parentDataProperty: "relation", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate503.errors : append(vErrors, validate503.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate459(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate449(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate449(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate449(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate449(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate467(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate467.errors : append(vErrors, validate467.errors);
+      if (!validate515(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate449(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate449(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate459(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate467(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate467.errors : append(vErrors, validate467.errors);
+      if (!validate515(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate467(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate467.errors : append(vErrors, validate467.errors);
+      if (!validate515(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate515.errors : append(vErrors, validate515.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate449(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate449(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate449(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate459(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate459(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate459(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate459(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate459(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate459(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate459(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate459(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate459(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate459(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate459(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate459(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate459(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate449(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate449(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate494(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+      if (!validate542(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate459(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+      if (!validate507(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate449(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     for (const key1 of Object.keys(data)) {
-      if (pattern199.test(key1)) {
+      if (pattern213.test(key1)) {
         let data36 = data[key1];
         const _errs39 = errors;
         let valid2 = false;
         const _mark0 = errors;
         const _errs40 = errors;
-        if (!validate449(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+        if (!validate497(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
           errors = vErrors.length;
         }
         var _valid0 = _errs40 === errors;
         valid2 = valid2 || _valid0;
         const _mark1 = errors;
         const _errs41 = errors;
-        if (!validate459(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate459.errors : append(vErrors, validate459.errors);
+        if (!validate507(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate507.errors : append(vErrors, validate507.errors);
           errors = vErrors.length;
         }
         var _valid1 = _errs41 === errors;
         valid2 = valid2 || _valid1;
         const _mark2 = errors;
         const _errs42 = errors;
-        if (!validate494(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
+        if (!validate542(data36, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate542.errors : append(vErrors, validate542.errors);
           errors = vErrors.length;
         }
         var _valid2 = _errs42 === errors;
         valid2 = valid2 || _valid2;
         const _mark3 = errors;
         if (!valid2) {
-          const _chosen0 = func91(data36, instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3]);
+          const _chosen0 = func92(data36, instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2, _mark3]);
           errors = _errs39;
           if (vErrors !== null) {
             if (_errs39) {
@@ -18289,11 +18909,11 @@ function validate448(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate448.errors = vErrors;
+  validate496.errors = vErrors;
   return errors === 0;
 }
-var schema825 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "anyOf": [{ "title": "a list of strings", "$ref": "#/$defs/TermsText" }, { "title": "a list of numbers", "$ref": "#/$defs/TermsNumber" }] } }, "properties": { "_id": { "$ref": "#/$defs/TermsText" }, "planId": { "$ref": "#/$defs/TermsText" }, "attributes": { "$ref": "#/$defs/TermsText" }, "_org": { "$ref": "#/$defs/TermsText" }, "objectId": { "$ref": "#/$defs/TermsText" }, "objectType": { "$ref": "#/$defs/TermsText" }, "planType": { "$ref": "#/$defs/TermsText" }, "creationDate": { "$ref": "#/$defs/TermsDate" }, "planName.keyword": { "$ref": "#/$defs/TermsText" }, "issuer": { "$ref": "#/$defs/TermsText" }, "planYear": { "$ref": "#/$defs/TermsNumber" }, "validFrom": { "$ref": "#/$defs/TermsDate" }, "validTo": { "$ref": "#/$defs/TermsDate" }, "state": { "$ref": "#/$defs/TermsText" }, "market": { "$ref": "#/$defs/TermsText" }, "metalLevel": { "$ref": "#/$defs/TermsText" }, "birthCost": { "$ref": "#/$defs/TermsNumber" }, "diabetesCost": { "$ref": "#/$defs/TermsNumber" }, "fractureCost": { "$ref": "#/$defs/TermsNumber" }, "deductible": { "$ref": "#/$defs/TermsNumber" }, "copay": { "$ref": "#/$defs/TermsNumber" }, "familyDeductible": { "$ref": "#/$defs/TermsNumber" }, "drugDeductible": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermsNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermsNumber" }, "name.keyword": { "$ref": "#/$defs/TermsText" }, "code": { "$ref": "#/$defs/TermsText" }, "coinsurance": { "$ref": "#/$defs/TermsNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermsText" } } };
-function validate505(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema873 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "anyOf": [{ "title": "a list of strings", "$ref": "#/$defs/TermsText" }, { "title": "a list of numbers", "$ref": "#/$defs/TermsNumber" }] } }, "properties": { "_id": { "$ref": "#/$defs/TermsText" }, "planId": { "$ref": "#/$defs/TermsText" }, "attributes": { "$ref": "#/$defs/TermsText" }, "_org": { "$ref": "#/$defs/TermsText" }, "objectId": { "$ref": "#/$defs/TermsText" }, "objectType": { "$ref": "#/$defs/TermsText" }, "planType": { "$ref": "#/$defs/TermsText" }, "creationDate": { "$ref": "#/$defs/TermsDate" }, "planName.keyword": { "$ref": "#/$defs/TermsText" }, "issuer": { "$ref": "#/$defs/TermsText" }, "planYear": { "$ref": "#/$defs/TermsNumber" }, "validFrom": { "$ref": "#/$defs/TermsDate" }, "validTo": { "$ref": "#/$defs/TermsDate" }, "state": { "$ref": "#/$defs/TermsText" }, "market": { "$ref": "#/$defs/TermsText" }, "metalLevel": { "$ref": "#/$defs/TermsText" }, "birthCost": { "$ref": "#/$defs/TermsNumber" }, "diabetesCost": { "$ref": "#/$defs/TermsNumber" }, "fractureCost": { "$ref": "#/$defs/TermsNumber" }, "deductible": { "$ref": "#/$defs/TermsNumber" }, "copay": { "$ref": "#/$defs/TermsNumber" }, "familyDeductible": { "$ref": "#/$defs/TermsNumber" }, "drugDeductible": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/TermsNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/TermsNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/TermsNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/TermsNumber" }, "name.keyword": { "$ref": "#/$defs/TermsText" }, "code": { "$ref": "#/$defs/TermsText" }, "coinsurance": { "$ref": "#/$defs/TermsNumber" }, "deductibleApplies": { "$ref": "#/$defs/TermsText" } } };
+function validate553(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -18326,7 +18946,7 @@ function validate505(data, { instancePath = "", parentData, parentDataProperty, 
           if (data0.length < 2 && func0(data0) < 1) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
           }
-          if (!pattern28.test(data0)) {
+          if (!pattern30.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
           }
         } else {
@@ -18350,10 +18970,10 @@ function validate505(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate505.errors = vErrors;
+  validate553.errors = vErrors;
   return errors === 0;
 }
-function validate513(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate561(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -18384,7 +19004,7 @@ function validate513(data, { instancePath = "", parentData, parentDataProperty, 
         const _mark0 = errors;
         const _errs8 = errors;
         if (typeof data0 === "string") {
-          if (!pattern16.test(data0)) {
+          if (!pattern18.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
           }
         } else {
@@ -18395,7 +19015,7 @@ function validate513(data, { instancePath = "", parentData, parentDataProperty, 
         const _mark1 = errors;
         const _errs10 = errors;
         if (typeof data0 === "string") {
-          if (!pattern17.test(data0)) {
+          if (!pattern19.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
           }
         } else {
@@ -18405,7 +19025,7 @@ function validate513(data, { instancePath = "", parentData, parentDataProperty, 
         valid4 = valid4 || _valid2;
         const _mark2 = errors;
         if (!valid4) {
-          const _chosen0 = func91(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
+          const _chosen0 = func92(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
           errors = _errs7;
           if (vErrors !== null) {
             if (_errs7) {
@@ -18458,10 +19078,10 @@ function validate513(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate513.errors = vErrors;
+  validate561.errors = vErrors;
   return errors === 0;
 }
-function validate504(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate552(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -18472,67 +19092,67 @@ function validate504(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!(func3.call(schema825.properties, key0) || pattern199.test(key0))) {
+      if (!(func3.call(schema873.properties, key0) || pattern213.test(key0))) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_id", "planId", "attributes", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data._id !== undefined && func3.call(data, "_id")) {
-      if (!validate505(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data._id, { instancePath: instancePath + "/_id", parentData: data, parentDataProperty: "_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate505(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
     if (data.attributes !== undefined && func3.call(data, "attributes")) {
-      if (!validate505(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate505(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate505(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate505(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate505(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate513(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate513.errors : append(vErrors, validate513.errors);
+      if (!validate561(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate561.errors : append(vErrors, validate561.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate505(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate505(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
@@ -18584,32 +19204,32 @@ function validate504(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate513(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate513.errors : append(vErrors, validate513.errors);
+      if (!validate561(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate561.errors : append(vErrors, validate561.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate513(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate513.errors : append(vErrors, validate513.errors);
+      if (!validate561(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate561.errors : append(vErrors, validate561.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate505(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate505(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate505(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
@@ -19225,14 +19845,14 @@ function validate504(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate505(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate505(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
@@ -19284,20 +19904,20 @@ function validate504(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate505(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
     for (const key1 of Object.keys(data)) {
-      if (pattern199.test(key1)) {
+      if (pattern213.test(key1)) {
         let data48 = data[key1];
         const _errs141 = errors;
         let valid62 = false;
         const _mark0 = errors;
         const _errs142 = errors;
-        if (!validate505(data48, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+        if (!validate553(data48, { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
           errors = vErrors.length;
         }
         var _valid15 = _errs142 === errors;
@@ -19352,7 +19972,7 @@ function validate504(data, { instancePath = "", parentData, parentDataProperty, 
         valid62 = valid62 || _valid16;
         const _mark2 = errors;
         if (!valid62) {
-          const _chosen0 = func91(data48, instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2]);
+          const _chosen0 = func92(data48, instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), vErrors, [_mark0, _mark1, _mark2]);
           errors = _errs141;
           if (vErrors !== null) {
             if (_errs141) {
@@ -19382,11 +20002,11 @@ function validate504(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate504.errors = vErrors;
+  validate552.errors = vErrors;
   return errors === 0;
 }
-var schema846 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "revision": { "$ref": "#/$defs/RangeNumber" }, "creationDate": { "$ref": "#/$defs/RangeDate" }, "planYear": { "$ref": "#/$defs/RangeNumber" }, "validFrom": { "$ref": "#/$defs/RangeDate" }, "validTo": { "$ref": "#/$defs/RangeDate" }, "birthCost": { "$ref": "#/$defs/RangeNumber" }, "diabetesCost": { "$ref": "#/$defs/RangeNumber" }, "fractureCost": { "$ref": "#/$defs/RangeNumber" }, "deductible": { "$ref": "#/$defs/RangeNumber" }, "copay": { "$ref": "#/$defs/RangeNumber" }, "familyDeductible": { "$ref": "#/$defs/RangeNumber" }, "drugDeductible": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/RangeNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/RangeNumber" }, "coinsurance": { "$ref": "#/$defs/RangeNumber" } } };
-function validate528(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema894 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "revision": { "$ref": "#/$defs/RangeNumber" }, "creationDate": { "$ref": "#/$defs/RangeDate" }, "planYear": { "$ref": "#/$defs/RangeNumber" }, "validFrom": { "$ref": "#/$defs/RangeDate" }, "validTo": { "$ref": "#/$defs/RangeDate" }, "birthCost": { "$ref": "#/$defs/RangeNumber" }, "diabetesCost": { "$ref": "#/$defs/RangeNumber" }, "fractureCost": { "$ref": "#/$defs/RangeNumber" }, "deductible": { "$ref": "#/$defs/RangeNumber" }, "copay": { "$ref": "#/$defs/RangeNumber" }, "familyDeductible": { "$ref": "#/$defs/RangeNumber" }, "drugDeductible": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/RangeNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/RangeNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/RangeNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/RangeNumber" }, "coinsurance": { "$ref": "#/$defs/RangeNumber" } } };
+function validate576(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19438,10 +20058,10 @@ function validate528(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate528.errors = vErrors;
+  validate576.errors = vErrors;
   return errors === 0;
 }
-function validate530(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate578(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19460,7 +20080,7 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark0 = errors;
       const _errs6 = errors;
       if (typeof data0 === "string") {
-        if (!pattern16.test(data0)) {
+        if (!pattern18.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/gt", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -19471,7 +20091,7 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark1 = errors;
       const _errs8 = errors;
       if (typeof data0 === "string") {
-        if (!pattern17.test(data0)) {
+        if (!pattern19.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/gt", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -19481,7 +20101,7 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
       valid2 = valid2 || _valid1;
       const _mark2 = errors;
       if (!valid2) {
-        const _chosen0 = func91(data0, instancePath + "/gt", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data0, instancePath + "/gt", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs5;
         if (vErrors !== null) {
           if (_errs5) {
@@ -19524,7 +20144,7 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark3 = errors;
       const _errs14 = errors;
       if (typeof data1 === "string") {
-        if (!pattern16.test(data1)) {
+        if (!pattern18.test(data1)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/gte", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -19535,7 +20155,7 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark4 = errors;
       const _errs16 = errors;
       if (typeof data1 === "string") {
-        if (!pattern17.test(data1)) {
+        if (!pattern19.test(data1)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/gte", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -19545,7 +20165,7 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
       valid4 = valid4 || _valid3;
       const _mark5 = errors;
       if (!valid4) {
-        const _chosen1 = func91(data1, instancePath + "/gte", vErrors, [_mark3, _mark4, _mark5]);
+        const _chosen1 = func92(data1, instancePath + "/gte", vErrors, [_mark3, _mark4, _mark5]);
         errors = _errs13;
         if (vErrors !== null) {
           if (_errs13) {
@@ -19588,7 +20208,7 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark6 = errors;
       const _errs22 = errors;
       if (typeof data2 === "string") {
-        if (!pattern16.test(data2)) {
+        if (!pattern18.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/lt", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -19599,7 +20219,7 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark7 = errors;
       const _errs24 = errors;
       if (typeof data2 === "string") {
-        if (!pattern17.test(data2)) {
+        if (!pattern19.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/lt", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -19609,7 +20229,7 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
       valid6 = valid6 || _valid5;
       const _mark8 = errors;
       if (!valid6) {
-        const _chosen2 = func91(data2, instancePath + "/lt", vErrors, [_mark6, _mark7, _mark8]);
+        const _chosen2 = func92(data2, instancePath + "/lt", vErrors, [_mark6, _mark7, _mark8]);
         errors = _errs21;
         if (vErrors !== null) {
           if (_errs21) {
@@ -19652,7 +20272,7 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark9 = errors;
       const _errs30 = errors;
       if (typeof data3 === "string") {
-        if (!pattern16.test(data3)) {
+        if (!pattern18.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/lte", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
         }
       } else {
@@ -19663,7 +20283,7 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
       const _mark10 = errors;
       const _errs32 = errors;
       if (typeof data3 === "string") {
-        if (!pattern17.test(data3)) {
+        if (!pattern19.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/lte", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
         }
       } else {
@@ -19673,7 +20293,7 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
       valid8 = valid8 || _valid7;
       const _mark11 = errors;
       if (!valid8) {
-        const _chosen3 = func91(data3, instancePath + "/lte", vErrors, [_mark9, _mark10, _mark11]);
+        const _chosen3 = func92(data3, instancePath + "/lte", vErrors, [_mark9, _mark10, _mark11]);
         errors = _errs29;
         if (vErrors !== null) {
           if (_errs29) {
@@ -19725,10 +20345,10 @@ function validate530(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate530.errors = vErrors;
+  validate578.errors = vErrors;
   return errors === 0;
 }
-function validate527(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate575(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19739,132 +20359,132 @@ function validate527(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema846.properties, key0)) {
+      if (!func3.call(schema894.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["revision", "creationDate", "planYear", "validFrom", "validTo", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate528(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate530(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate530.errors : append(vErrors, validate530.errors);
+      if (!validate578(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate578.errors : append(vErrors, validate578.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate528(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate530(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate530.errors : append(vErrors, validate530.errors);
+      if (!validate578(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate578.errors : append(vErrors, validate578.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate530(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate530.errors : append(vErrors, validate530.errors);
+      if (!validate578(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate578.errors : append(vErrors, validate578.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate528(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate528(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate528(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate528(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate528(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate528(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate528(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate528(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate528(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate528(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate528(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate528(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate528(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate528(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate528.errors : append(vErrors, validate528.errors);
+      if (!validate576(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate576.errors : append(vErrors, validate576.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate527.errors = vErrors;
+  validate575.errors = vErrors;
   return errors === 0;
 }
-var schema856 = { "type": "string", "enum": ["planId", "relation", "revision", "attributes", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate550(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema904 = { "type": "string", "enum": ["planId", "relation", "revision", "attributes", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate598(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19886,7 +20506,7 @@ function validate550(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "revision" || data0 === "attributes" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema856.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema904.enum }, message: "must be equal to one of the allowed values" });
       }
       var _valid0 = _errs4 === errors;
       valid1 = valid1 || _valid0;
@@ -19896,7 +20516,7 @@ function validate550(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length > 75 && func0(data0) > 75) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "maxLength", params: { limit: 75 }, message: "must NOT have more than 75 characters" });
         }
-        if (!pattern199.test(data0)) {
+        if (!pattern213.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "pattern", params: { pattern: "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$" }, message: 'must match pattern "' + "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$" + '"' });
         }
       } else {
@@ -19906,7 +20526,7 @@ function validate550(data, { instancePath = "", parentData, parentDataProperty, 
       valid1 = valid1 || _valid1;
       const _mark2 = errors;
       if (!valid1) {
-        const _chosen0 = func91(data0, instancePath + "/field", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data0, instancePath + "/field", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs3;
         if (vErrors !== null) {
           if (_errs3) {
@@ -19948,11 +20568,11 @@ function validate550(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate550.errors = vErrors;
+  validate598.errors = vErrors;
   return errors === 0;
 }
-var schema859 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "$ref": "#/$defs/TermText" } }, "properties": { "planId": { "$ref": "#/$defs/TermText" }, "attributes": { "$ref": "#/$defs/TermText" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
-function validate552(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema907 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "$ref": "#/$defs/TermText" } }, "properties": { "planId": { "$ref": "#/$defs/TermText" }, "attributes": { "$ref": "#/$defs/TermText" }, "_org": { "$ref": "#/$defs/TermText" }, "objectId": { "$ref": "#/$defs/TermText" }, "objectType": { "$ref": "#/$defs/TermText" }, "planType": { "$ref": "#/$defs/TermText" }, "planName.keyword": { "$ref": "#/$defs/TermText" }, "issuer": { "$ref": "#/$defs/TermText" }, "state": { "$ref": "#/$defs/TermText" }, "market": { "$ref": "#/$defs/TermText" }, "metalLevel": { "$ref": "#/$defs/TermText" }, "name.keyword": { "$ref": "#/$defs/TermText" }, "code": { "$ref": "#/$defs/TermText" }, "deductibleApplies": { "$ref": "#/$defs/TermText" } } };
+function validate600(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -19963,98 +20583,98 @@ function validate552(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!(func3.call(schema859.properties, key0) || pattern199.test(key0))) {
+      if (!(func3.call(schema907.properties, key0) || pattern213.test(key0))) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planId", "attributes", "_org", "objectId", "objectType", "planType", "planName.keyword", "issuer", "state", "market", "metalLevel", "name.keyword", "code", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate449(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.attributes !== undefined && func3.call(data, "attributes")) {
-      if (!validate449(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate449(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate449(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate449(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate449(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate449(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate449(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate449(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate449(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate449(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate449(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate449(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate449(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (!validate497(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
         errors = vErrors.length;
       }
     }
     for (const key1 of Object.keys(data)) {
-      if (pattern199.test(key1)) {
-        if (!validate449(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate449.errors : append(vErrors, validate449.errors);
+      if (pattern213.test(key1)) {
+        if (!validate497(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate497.errors : append(vErrors, validate497.errors);
           errors = vErrors.length;
         }
       }
@@ -20062,11 +20682,11 @@ function validate552(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate552.errors = vErrors;
+  validate600.errors = vErrors;
   return errors === 0;
 }
-var schema860 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "$ref": "#/$defs/WildcardText" } }, "properties": { "planId": { "$ref": "#/$defs/WildcardText" }, "attributes": { "$ref": "#/$defs/WildcardText" }, "_org": { "$ref": "#/$defs/WildcardText" }, "objectId": { "$ref": "#/$defs/WildcardText" }, "objectType": { "$ref": "#/$defs/WildcardText" }, "planType": { "$ref": "#/$defs/WildcardText" }, "planName": { "$ref": "#/$defs/WildcardText" }, "planName.keyword": { "$ref": "#/$defs/WildcardText" }, "issuer": { "$ref": "#/$defs/WildcardText" }, "state": { "$ref": "#/$defs/WildcardText" }, "market": { "$ref": "#/$defs/WildcardText" }, "metalLevel": { "$ref": "#/$defs/WildcardText" }, "name": { "$ref": "#/$defs/WildcardText" }, "name.keyword": { "$ref": "#/$defs/WildcardText" }, "code": { "$ref": "#/$defs/WildcardText" }, "deductibleApplies": { "$ref": "#/$defs/WildcardText" } } };
-function validate571(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema908 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "$ref": "#/$defs/WildcardText" } }, "properties": { "planId": { "$ref": "#/$defs/WildcardText" }, "attributes": { "$ref": "#/$defs/WildcardText" }, "_org": { "$ref": "#/$defs/WildcardText" }, "objectId": { "$ref": "#/$defs/WildcardText" }, "objectType": { "$ref": "#/$defs/WildcardText" }, "planType": { "$ref": "#/$defs/WildcardText" }, "planName": { "$ref": "#/$defs/WildcardText" }, "planName.keyword": { "$ref": "#/$defs/WildcardText" }, "issuer": { "$ref": "#/$defs/WildcardText" }, "state": { "$ref": "#/$defs/WildcardText" }, "market": { "$ref": "#/$defs/WildcardText" }, "metalLevel": { "$ref": "#/$defs/WildcardText" }, "name": { "$ref": "#/$defs/WildcardText" }, "name.keyword": { "$ref": "#/$defs/WildcardText" }, "code": { "$ref": "#/$defs/WildcardText" }, "deductibleApplies": { "$ref": "#/$defs/WildcardText" } } };
+function validate619(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20087,7 +20707,7 @@ function validate571(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data0)) {
+        if (!pattern30.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -20115,10 +20735,10 @@ function validate571(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate571.errors = vErrors;
+  validate619.errors = vErrors;
   return errors === 0;
 }
-function validate570(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate618(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -20132,7 +20752,7 @@ function validate570(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.length < 2 && func0(data) < 1) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
     }
-    if (!pattern28.test(data)) {
+    if (!pattern30.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
     }
   } else {
@@ -20142,15 +20762,15 @@ function validate570(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs4 = errors;
-  if (!validate571(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate571.errors : append(vErrors, validate571.errors);
+  if (!validate619(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate619.errors : append(vErrors, validate619.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs4 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -20175,10 +20795,10 @@ function validate570(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate570.errors = vErrors;
+  validate618.errors = vErrors;
   return errors === 0;
 }
-function validate569(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate617(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20189,110 +20809,110 @@ function validate569(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!(func3.call(schema860.properties, key0) || pattern199.test(key0))) {
+      if (!(func3.call(schema908.properties, key0) || pattern213.test(key0))) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planId", "attributes", "_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate570(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     if (data.attributes !== undefined && func3.call(data, "attributes")) {
-      if (!validate570(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate570(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate570(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate570(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate570(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate570(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate570(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate570(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate570(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate570(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate570(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate570(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate570(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate570(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate570(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (!validate618(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
         errors = vErrors.length;
       }
     }
     for (const key1 of Object.keys(data)) {
-      if (pattern199.test(key1)) {
-        if (!validate570(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate570.errors : append(vErrors, validate570.errors);
+      if (pattern213.test(key1)) {
+        if (!validate618(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate618.errors : append(vErrors, validate618.errors);
           errors = vErrors.length;
         }
       }
@@ -20300,11 +20920,11 @@ function validate569(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate569.errors = vErrors;
+  validate617.errors = vErrors;
   return errors === 0;
 }
-var schema866 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "$ref": "#/$defs/FuzzyText" } }, "properties": { "planId": { "$ref": "#/$defs/FuzzyText" }, "attributes": { "$ref": "#/$defs/FuzzyText" }, "_org": { "$ref": "#/$defs/FuzzyText" }, "objectId": { "$ref": "#/$defs/FuzzyText" }, "objectType": { "$ref": "#/$defs/FuzzyText" }, "planType": { "$ref": "#/$defs/FuzzyText" }, "planName": { "$ref": "#/$defs/FuzzyText" }, "planName.keyword": { "$ref": "#/$defs/FuzzyText" }, "issuer": { "$ref": "#/$defs/FuzzyText" }, "state": { "$ref": "#/$defs/FuzzyText" }, "market": { "$ref": "#/$defs/FuzzyText" }, "metalLevel": { "$ref": "#/$defs/FuzzyText" }, "name": { "$ref": "#/$defs/FuzzyText" }, "name.keyword": { "$ref": "#/$defs/FuzzyText" }, "code": { "$ref": "#/$defs/FuzzyText" }, "deductibleApplies": { "$ref": "#/$defs/FuzzyText" } } };
-function validate593(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema914 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "$ref": "#/$defs/FuzzyText" } }, "properties": { "planId": { "$ref": "#/$defs/FuzzyText" }, "attributes": { "$ref": "#/$defs/FuzzyText" }, "_org": { "$ref": "#/$defs/FuzzyText" }, "objectId": { "$ref": "#/$defs/FuzzyText" }, "objectType": { "$ref": "#/$defs/FuzzyText" }, "planType": { "$ref": "#/$defs/FuzzyText" }, "planName": { "$ref": "#/$defs/FuzzyText" }, "planName.keyword": { "$ref": "#/$defs/FuzzyText" }, "issuer": { "$ref": "#/$defs/FuzzyText" }, "state": { "$ref": "#/$defs/FuzzyText" }, "market": { "$ref": "#/$defs/FuzzyText" }, "metalLevel": { "$ref": "#/$defs/FuzzyText" }, "name": { "$ref": "#/$defs/FuzzyText" }, "name.keyword": { "$ref": "#/$defs/FuzzyText" }, "code": { "$ref": "#/$defs/FuzzyText" }, "deductibleApplies": { "$ref": "#/$defs/FuzzyText" } } };
+function validate641(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20325,7 +20945,7 @@ function validate593(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data0)) {
+        if (!pattern30.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -20357,7 +20977,7 @@ function validate593(data, { instancePath = "", parentData, parentDataProperty, 
         if (data1.length > 4 && func0(data1) > 4) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "maxLength", params: { limit: 4 }, message: "must NOT have more than 4 characters" });
         }
-        if (!pattern202.test(data1)) {
+        if (!pattern216.test(data1)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/fuzziness", keyword: "pattern", params: { pattern: "^(AUTO|auto|[012])$" }, message: 'must match pattern "' + "^(AUTO|auto|[012])$" + '"' });
         }
       } else {
@@ -20367,7 +20987,7 @@ function validate593(data, { instancePath = "", parentData, parentDataProperty, 
       valid3 = valid3 || _valid1;
       const _mark2 = errors;
       if (!valid3) {
-        const _chosen0 = func91(data1, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data1, instancePath + "/fuzziness", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs7;
         if (vErrors !== null) {
           if (_errs7) {
@@ -20428,10 +21048,10 @@ function validate593(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate593.errors = vErrors;
+  validate641.errors = vErrors;
   return errors === 0;
 }
-function validate592(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate640(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -20445,7 +21065,7 @@ function validate592(data, { instancePath = "", parentData, parentDataProperty, 
     if (data.length < 2 && func0(data) < 1) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
     }
-    if (!pattern28.test(data)) {
+    if (!pattern30.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
     }
   } else {
@@ -20455,15 +21075,15 @@ function validate592(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid0;
   const _mark1 = errors;
   const _errs4 = errors;
-  if (!validate593(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate593.errors : append(vErrors, validate593.errors);
+  if (!validate641(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate641.errors : append(vErrors, validate641.errors);
     errors = vErrors.length;
   }
   var _valid1 = _errs4 === errors;
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -20488,10 +21108,10 @@ function validate592(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate592.errors = vErrors;
+  validate640.errors = vErrors;
   return errors === 0;
 }
-function validate591(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate639(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20502,110 +21122,110 @@ function validate591(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!(func3.call(schema866.properties, key0) || pattern199.test(key0))) {
+      if (!(func3.call(schema914.properties, key0) || pattern213.test(key0))) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planId", "attributes", "_org", "objectId", "objectType", "planType", "planName", "planName.keyword", "issuer", "state", "market", "metalLevel", "name", "name.keyword", "code", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate592(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     if (data.attributes !== undefined && func3.call(data, "attributes")) {
-      if (!validate592(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data.attributes, { instancePath: instancePath + "/attributes", parentData: data, parentDataProperty: "attributes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate592(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate592(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate592(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate592(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     if (data.planName !== undefined && func3.call(data, "planName")) {
-      if (!validate592(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data.planName, { instancePath: instancePath + "/planName", parentData: data, parentDataProperty: "planName", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate592(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate592(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate592(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate592(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate592(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     if (data.name !== undefined && func3.call(data, "name")) {
-      if (!validate592(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data.name, { instancePath: instancePath + "/name", parentData: data, parentDataProperty: "name", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate592(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate592(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate592(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (!validate640(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
         errors = vErrors.length;
       }
     }
     for (const key1 of Object.keys(data)) {
-      if (pattern199.test(key1)) {
-        if (!validate592(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate592.errors : append(vErrors, validate592.errors);
+      if (pattern213.test(key1)) {
+        if (!validate640(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate640.errors : append(vErrors, validate640.errors);
           errors = vErrors.length;
         }
       }
@@ -20613,10 +21233,10 @@ function validate591(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate591.errors = vErrors;
+  validate639.errors = vErrors;
   return errors === 0;
 }
-function validate613(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate661(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20629,8 +21249,8 @@ function validate613(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.values !== undefined && func3.call(data, "values")) {
-      if (!validate505(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate505.errors : append(vErrors, validate505.errors);
+      if (!validate553(data.values, { instancePath: instancePath + "/values", parentData: data, parentDataProperty: "values", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate553.errors : append(vErrors, validate553.errors);
         errors = vErrors.length;
       }
     }
@@ -20650,11 +21270,11 @@ function validate613(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate613.errors = vErrors;
+  validate661.errors = vErrors;
   return errors === 0;
 }
-var wrapper0 = { validate: validate382 };
-function validate617(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var wrapper0 = { validate: validate430 };
+function validate665(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -20714,7 +21334,7 @@ function validate617(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -20739,10 +21359,10 @@ function validate617(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate617.errors = vErrors;
+  validate665.errors = vErrors;
   return errors === 0;
 }
-function validate616(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate664(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20752,26 +21372,26 @@ function validate616(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.must !== undefined && func3.call(data, "must")) {
-      if (!validate617(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate617.errors : append(vErrors, validate617.errors);
+      if (!validate665(data.must, { instancePath: instancePath + "/must", parentData: data, parentDataProperty: "must", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate665.errors : append(vErrors, validate665.errors);
         errors = vErrors.length;
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate617(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate617.errors : append(vErrors, validate617.errors);
+      if (!validate665(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate665.errors : append(vErrors, validate665.errors);
         errors = vErrors.length;
       }
     }
     if (data.should !== undefined && func3.call(data, "should")) {
-      if (!validate617(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate617.errors : append(vErrors, validate617.errors);
+      if (!validate665(data.should, { instancePath: instancePath + "/should", parentData: data, parentDataProperty: "should", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate665.errors : append(vErrors, validate665.errors);
         errors = vErrors.length;
       }
     }
     if (data.must_not !== undefined && func3.call(data, "must_not")) {
-      if (!validate617(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate617.errors : append(vErrors, validate617.errors);
+      if (!validate665(data.must_not, { instancePath: instancePath + "/must_not", parentData: data, parentDataProperty: "must_not", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate665.errors : append(vErrors, validate665.errors);
         errors = vErrors.length;
       }
     }
@@ -20805,16 +21425,16 @@ function validate616(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate616.errors = vErrors;
+  validate664.errors = vErrors;
   return errors === 0;
 }
-var schema879 = { "type": "object", "additionalProperties": false, "required": ["type", "query"], "properties": { "type": { "$ref": "#/$defs/ChildRelation" }, "query": { "$ref": "#/$defs/SearchQuery" }, "score_mode": { "type": "string", "enum": ["none", "avg", "sum", "max", "min"] }, "min_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "max_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "inner_hits": { "$ref": "#/$defs/SearchInnerHits" }, "boost": { "$ref": "#/$defs/Boost" } } };
-var schema880 = { "type": "string", "enum": ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
-var schema884 = { "type": "string", "enum": ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-var schema885 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_score": { "$ref": "#/$defs/SortOrder" }, "planId": { "$ref": "#/$defs/SortOrder" }, "revision": { "$ref": "#/$defs/SortOrder" }, "_org": { "$ref": "#/$defs/SortOrder" }, "objectId": { "$ref": "#/$defs/SortOrder" }, "objectType": { "$ref": "#/$defs/SortOrder" }, "planType": { "$ref": "#/$defs/SortOrder" }, "creationDate": { "$ref": "#/$defs/SortOrder" }, "planName.keyword": { "$ref": "#/$defs/SortOrder" }, "issuer": { "$ref": "#/$defs/SortOrder" }, "planYear": { "$ref": "#/$defs/SortOrder" }, "validFrom": { "$ref": "#/$defs/SortOrder" }, "validTo": { "$ref": "#/$defs/SortOrder" }, "state": { "$ref": "#/$defs/SortOrder" }, "market": { "$ref": "#/$defs/SortOrder" }, "metalLevel": { "$ref": "#/$defs/SortOrder" }, "birthCost": { "$ref": "#/$defs/SortOrder" }, "diabetesCost": { "$ref": "#/$defs/SortOrder" }, "fractureCost": { "$ref": "#/$defs/SortOrder" }, "deductible": { "$ref": "#/$defs/SortOrder" }, "copay": { "$ref": "#/$defs/SortOrder" }, "familyDeductible": { "$ref": "#/$defs/SortOrder" }, "drugDeductible": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductible": { "$ref": "#/$defs/SortOrder" }, "outOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/SortOrder" }, "name.keyword": { "$ref": "#/$defs/SortOrder" }, "code": { "$ref": "#/$defs/SortOrder" }, "covered": { "$ref": "#/$defs/SortOrder" }, "coinsurance": { "$ref": "#/$defs/SortOrder" }, "deductibleApplies": { "$ref": "#/$defs/SortOrder" } } };
-var schema886 = { "anyOf": [{ "title": "asc or desc", "type": "string", "enum": ["asc", "desc"] }, { "title": "an object with order", "$ref": "#/$defs/SortOrderOptions" }] };
-var schema887 = { "type": "object", "additionalProperties": false, "required": ["order"], "properties": { "order": { "type": "string", "enum": ["asc", "desc"] }, "missing": { "type": "string", "enum": ["_first", "_last"] } } };
-function validate627(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema927 = { "type": "object", "additionalProperties": false, "required": ["type", "query"], "properties": { "type": { "$ref": "#/$defs/ChildRelation" }, "query": { "$ref": "#/$defs/SearchQuery" }, "score_mode": { "type": "string", "enum": ["none", "avg", "sum", "max", "min"] }, "min_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "max_children": { "type": "integer", "minimum": 1, "maximum": 1000 }, "inner_hits": { "$ref": "#/$defs/SearchInnerHits" }, "boost": { "$ref": "#/$defs/Boost" } } };
+var schema928 = { "type": "string", "enum": ["planCostShare", "linkedPlanService", "linkedService", "planserviceCostShare", "benefit", "planCostShares", "linkedPlanServices", "planserviceCostShares", "benefits"] };
+var schema932 = { "type": "string", "enum": ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+var schema933 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_score": { "$ref": "#/$defs/SortOrder" }, "planId": { "$ref": "#/$defs/SortOrder" }, "revision": { "$ref": "#/$defs/SortOrder" }, "_org": { "$ref": "#/$defs/SortOrder" }, "objectId": { "$ref": "#/$defs/SortOrder" }, "objectType": { "$ref": "#/$defs/SortOrder" }, "planType": { "$ref": "#/$defs/SortOrder" }, "creationDate": { "$ref": "#/$defs/SortOrder" }, "planName.keyword": { "$ref": "#/$defs/SortOrder" }, "issuer": { "$ref": "#/$defs/SortOrder" }, "planYear": { "$ref": "#/$defs/SortOrder" }, "validFrom": { "$ref": "#/$defs/SortOrder" }, "validTo": { "$ref": "#/$defs/SortOrder" }, "state": { "$ref": "#/$defs/SortOrder" }, "market": { "$ref": "#/$defs/SortOrder" }, "metalLevel": { "$ref": "#/$defs/SortOrder" }, "birthCost": { "$ref": "#/$defs/SortOrder" }, "diabetesCost": { "$ref": "#/$defs/SortOrder" }, "fractureCost": { "$ref": "#/$defs/SortOrder" }, "deductible": { "$ref": "#/$defs/SortOrder" }, "copay": { "$ref": "#/$defs/SortOrder" }, "familyDeductible": { "$ref": "#/$defs/SortOrder" }, "drugDeductible": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductible": { "$ref": "#/$defs/SortOrder" }, "outOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/SortOrder" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/SortOrder" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/SortOrder" }, "name.keyword": { "$ref": "#/$defs/SortOrder" }, "code": { "$ref": "#/$defs/SortOrder" }, "covered": { "$ref": "#/$defs/SortOrder" }, "coinsurance": { "$ref": "#/$defs/SortOrder" }, "deductibleApplies": { "$ref": "#/$defs/SortOrder" } } };
+var schema934 = { "anyOf": [{ "title": "asc or desc", "type": "string", "enum": ["asc", "desc"] }, { "title": "an object with order", "$ref": "#/$defs/SortOrderOptions" }] };
+var schema935 = { "type": "object", "additionalProperties": false, "required": ["order"], "properties": { "order": { "type": "string", "enum": ["asc", "desc"] }, "missing": { "type": "string", "enum": ["_first", "_last"] } } };
+function validate675(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -20825,7 +21445,7 @@ function validate627(data, { instancePath = "", parentData, parentDataProperty, 
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "asc" || data === "desc")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema886.anyOf[0].enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema934.anyOf[0].enum }, message: "must be equal to one of the allowed values" });
   }
   var _valid0 = _errs1 === errors;
   valid0 = valid0 || _valid0;
@@ -20846,7 +21466,7 @@ function validate627(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/order", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "asc" || data0 === "desc")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/order", keyword: "enum", params: { allowedValues: schema887.properties.order.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/order", keyword: "enum", params: { allowedValues: schema935.properties.order.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.missing !== undefined && func3.call(data, "missing")) {
@@ -20855,7 +21475,7 @@ function validate627(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "_first" || data1 === "_last")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "enum", params: { allowedValues: schema887.properties.missing.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "enum", params: { allowedValues: schema935.properties.missing.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
@@ -20865,7 +21485,7 @@ function validate627(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid1;
   const _mark2 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -20890,10 +21510,10 @@ function validate627(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate627.errors = vErrors;
+  validate675.errors = vErrors;
   return errors === 0;
 }
-function validate626(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate674(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -20904,221 +21524,221 @@ function validate626(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema885.properties, key0)) {
+      if (!func3.call(schema933.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["_score", "planId", "revision", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] }, message: "must NOT have additional properties" });
       }
     }
     if (data._score !== undefined && func3.call(data, "_score")) {
-      if (!validate627(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data._score, { instancePath: instancePath + "/_score", parentData: data, parentDataProperty: "_score", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
-      if (!validate627(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.planId, { instancePath: instancePath + "/planId", parentData: data, parentDataProperty: "planId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.revision !== undefined && func3.call(data, "revision")) {
-      if (!validate627(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.revision, { instancePath: instancePath + "/revision", parentData: data, parentDataProperty: "revision", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data._org !== undefined && func3.call(data, "_org")) {
-      if (!validate627(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data._org, { instancePath: instancePath + "/_org", parentData: data, parentDataProperty: "_org", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectId !== undefined && func3.call(data, "objectId")) {
-      if (!validate627(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.objectId, { instancePath: instancePath + "/objectId", parentData: data, parentDataProperty: "objectId", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.objectType !== undefined && func3.call(data, "objectType")) {
-      if (!validate627(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.objectType, { instancePath: instancePath + "/objectType", parentData: data, parentDataProperty: "objectType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.planType !== undefined && func3.call(data, "planType")) {
-      if (!validate627(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.planType, { instancePath: instancePath + "/planType", parentData: data, parentDataProperty: "planType", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
-      if (!validate627(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.creationDate, { instancePath: instancePath + "/creationDate", parentData: data, parentDataProperty: "creationDate", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data["planName.keyword"] !== undefined && func3.call(data, "planName.keyword")) {
-      if (!validate627(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data["planName.keyword"], { instancePath: instancePath + "/planName.keyword", parentData: data, parentDataProperty: "planName.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.issuer !== undefined && func3.call(data, "issuer")) {
-      if (!validate627(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.issuer, { instancePath: instancePath + "/issuer", parentData: data, parentDataProperty: "issuer", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.planYear !== undefined && func3.call(data, "planYear")) {
-      if (!validate627(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.planYear, { instancePath: instancePath + "/planYear", parentData: data, parentDataProperty: "planYear", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.validFrom !== undefined && func3.call(data, "validFrom")) {
-      if (!validate627(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.validFrom, { instancePath: instancePath + "/validFrom", parentData: data, parentDataProperty: "validFrom", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.validTo !== undefined && func3.call(data, "validTo")) {
-      if (!validate627(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.validTo, { instancePath: instancePath + "/validTo", parentData: data, parentDataProperty: "validTo", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.state !== undefined && func3.call(data, "state")) {
-      if (!validate627(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.state, { instancePath: instancePath + "/state", parentData: data, parentDataProperty: "state", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.market !== undefined && func3.call(data, "market")) {
-      if (!validate627(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.market, { instancePath: instancePath + "/market", parentData: data, parentDataProperty: "market", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.metalLevel !== undefined && func3.call(data, "metalLevel")) {
-      if (!validate627(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.metalLevel, { instancePath: instancePath + "/metalLevel", parentData: data, parentDataProperty: "metalLevel", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.birthCost !== undefined && func3.call(data, "birthCost")) {
-      if (!validate627(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.birthCost, { instancePath: instancePath + "/birthCost", parentData: data, parentDataProperty: "birthCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.diabetesCost !== undefined && func3.call(data, "diabetesCost")) {
-      if (!validate627(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.diabetesCost, { instancePath: instancePath + "/diabetesCost", parentData: data, parentDataProperty: "diabetesCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.fractureCost !== undefined && func3.call(data, "fractureCost")) {
-      if (!validate627(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.fractureCost, { instancePath: instancePath + "/fractureCost", parentData: data, parentDataProperty: "fractureCost", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductible !== undefined && func3.call(data, "deductible")) {
-      if (!validate627(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.deductible, { instancePath: instancePath + "/deductible", parentData: data, parentDataProperty: "deductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.copay !== undefined && func3.call(data, "copay")) {
-      if (!validate627(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.copay, { instancePath: instancePath + "/copay", parentData: data, parentDataProperty: "copay", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductible !== undefined && func3.call(data, "familyDeductible")) {
-      if (!validate627(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.familyDeductible, { instancePath: instancePath + "/familyDeductible", parentData: data, parentDataProperty: "familyDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.drugDeductible !== undefined && func3.call(data, "drugDeductible")) {
-      if (!validate627(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.drugDeductible, { instancePath: instancePath + "/drugDeductible", parentData: data, parentDataProperty: "drugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductible !== undefined && func3.call(data, "familyDrugDeductible")) {
-      if (!validate627(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.familyDrugDeductible, { instancePath: instancePath + "/familyDrugDeductible", parentData: data, parentDataProperty: "familyDrugDeductible", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.outOfPocketLimit !== undefined && func3.call(data, "outOfPocketLimit")) {
-      if (!validate627(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.outOfPocketLimit, { instancePath: instancePath + "/outOfPocketLimit", parentData: data, parentDataProperty: "outOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimit !== undefined && func3.call(data, "familyOutOfPocketLimit")) {
-      if (!validate627(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.familyOutOfPocketLimit, { instancePath: instancePath + "/familyOutOfPocketLimit", parentData: data, parentDataProperty: "familyOutOfPocketLimit", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDeductiblePerPerson !== undefined && func3.call(data, "familyDeductiblePerPerson")) {
-      if (!validate627(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.familyDeductiblePerPerson, { instancePath: instancePath + "/familyDeductiblePerPerson", parentData: data, parentDataProperty: "familyDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyDrugDeductiblePerPerson !== undefined && func3.call(data, "familyDrugDeductiblePerPerson")) {
-      if (!validate627(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.familyDrugDeductiblePerPerson, { instancePath: instancePath + "/familyDrugDeductiblePerPerson", parentData: data, parentDataProperty: "familyDrugDeductiblePerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.familyOutOfPocketLimitPerPerson !== undefined && func3.call(data, "familyOutOfPocketLimitPerPerson")) {
-      if (!validate627(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.familyOutOfPocketLimitPerPerson, { instancePath: instancePath + "/familyOutOfPocketLimitPerPerson", parentData: data, parentDataProperty: "familyOutOfPocketLimitPerPerson", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data["name.keyword"] !== undefined && func3.call(data, "name.keyword")) {
-      if (!validate627(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data["name.keyword"], { instancePath: instancePath + "/name.keyword", parentData: data, parentDataProperty: "name.keyword", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.code !== undefined && func3.call(data, "code")) {
-      if (!validate627(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.code, { instancePath: instancePath + "/code", parentData: data, parentDataProperty: "code", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.covered !== undefined && func3.call(data, "covered")) {
-      if (!validate627(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.covered, { instancePath: instancePath + "/covered", parentData: data, parentDataProperty: "covered", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.coinsurance !== undefined && func3.call(data, "coinsurance")) {
-      if (!validate627(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.coinsurance, { instancePath: instancePath + "/coinsurance", parentData: data, parentDataProperty: "coinsurance", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
     if (data.deductibleApplies !== undefined && func3.call(data, "deductibleApplies")) {
-      if (!validate627(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate627.errors : append(vErrors, validate627.errors);
+      if (!validate675(data.deductibleApplies, { instancePath: instancePath + "/deductibleApplies", parentData: data, parentDataProperty: "deductibleApplies", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate675.errors : append(vErrors, validate675.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate626.errors = vErrors;
+  validate674.errors = vErrors;
   return errors === 0;
 }
-function validate625(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate673(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -21152,21 +21772,21 @@ function validate625(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "_score" || data0 === "planId" || data0 === "revision" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema884.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema932.enum }, message: "must be equal to one of the allowed values" });
         }
         var _valid1 = _errs6 === errors;
         valid3 = valid3 || _valid1;
         const _mark1 = errors;
         const _errs9 = errors;
-        if (!validate626(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
-          vErrors = vErrors === null ? validate626.errors : append(vErrors, validate626.errors);
+        if (!validate674(data0, { instancePath: instancePath + "/" + i0, parentData: data, parentDataProperty: i0, rootData, dynamicAnchors })) {
+          vErrors = vErrors === null ? validate674.errors : append(vErrors, validate674.errors);
           errors = vErrors.length;
         }
         var _valid2 = _errs9 === errors;
         valid3 = valid3 || _valid2;
         const _mark2 = errors;
         if (!valid3) {
-          const _chosen0 = func91(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
+          const _chosen0 = func92(data0, instancePath + "/" + i0, vErrors, [_mark0, _mark1, _mark2]);
           errors = _errs5;
           if (vErrors !== null) {
             if (_errs5) {
@@ -21206,11 +21826,11 @@ function validate625(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate625.errors = vErrors;
+  validate673.errors = vErrors;
   return errors === 0;
 }
-var schema888 = { "type": "object", "additionalProperties": false, "required": ["fields"], "properties": { "fields": { "$ref": "#/$defs/HighlightFields" }, "pre_tags": { "$ref": "#/$defs/HighlightTags" }, "post_tags": { "$ref": "#/$defs/HighlightTags" }, "encoder": { "type": "string", "enum": ["default", "html"] } } };
-function validate665(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema936 = { "type": "object", "additionalProperties": false, "required": ["fields"], "properties": { "fields": { "$ref": "#/$defs/HighlightFields" }, "pre_tags": { "$ref": "#/$defs/HighlightTags" }, "post_tags": { "$ref": "#/$defs/HighlightTags" }, "encoder": { "type": "string", "enum": ["default", "html"] } } };
+function validate713(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21305,10 +21925,10 @@ function validate665(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate665.errors = vErrors;
+  validate713.errors = vErrors;
   return errors === 0;
 }
-function validate664(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate712(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21321,8 +21941,8 @@ function validate664(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.fields !== undefined && func3.call(data, "fields")) {
-      if (!validate665(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate665.errors : append(vErrors, validate665.errors);
+      if (!validate713(data.fields, { instancePath: instancePath + "/fields", parentData: data, parentDataProperty: "fields", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate713.errors : append(vErrors, validate713.errors);
         errors = vErrors.length;
       }
     }
@@ -21358,7 +21978,7 @@ function validate664(data, { instancePath = "", parentData, parentDataProperty, 
               if (data2.length < 2 && func0(data2) < 1) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/pre_tags/" + i0, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
               }
-              if (!pattern28.test(data2)) {
+              if (!pattern30.test(data2)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/pre_tags/" + i0, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
               }
             } else {
@@ -21415,7 +22035,7 @@ function validate664(data, { instancePath = "", parentData, parentDataProperty, 
               if (data4.length < 2 && func0(data4) < 1) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/post_tags/" + i1, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
               }
-              if (!pattern28.test(data4)) {
+              if (!pattern30.test(data4)) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/post_tags/" + i1, keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
               }
             } else {
@@ -21446,17 +22066,17 @@ function validate664(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/encoder", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data5 === "default" || data5 === "html")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/encoder", keyword: "enum", params: { allowedValues: schema888.properties.encoder.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/encoder", keyword: "enum", params: { allowedValues: schema936.properties.encoder.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate664.errors = vErrors;
+  validate712.errors = vErrors;
   return errors === 0;
 }
-var schema895 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate670(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema943 = { "type": "string", "enum": ["_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate718(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -21486,7 +22106,7 @@ function validate670(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema895.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema943.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -21503,10 +22123,10 @@ function validate670(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate670.errors = vErrors;
+  validate718.errors = vErrors;
   return errors === 0;
 }
-function validate669(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate717(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21516,24 +22136,24 @@ function validate669(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.includes !== undefined && func3.call(data, "includes")) {
-      if (!validate670(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate670.errors : append(vErrors, validate670.errors);
+      if (!validate718(data.includes, { instancePath: instancePath + "/includes", parentData: data, parentDataProperty: "includes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate718.errors : append(vErrors, validate718.errors);
         errors = vErrors.length;
       }
     }
     if (data.excludes !== undefined && func3.call(data, "excludes")) {
-      if (!validate670(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate670.errors : append(vErrors, validate670.errors);
+      if (!validate718(data.excludes, { instancePath: instancePath + "/excludes", parentData: data, parentDataProperty: "excludes", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate718.errors : append(vErrors, validate718.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate669.errors = vErrors;
+  validate717.errors = vErrors;
   return errors === 0;
 }
-function validate668(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate716(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -21551,7 +22171,7 @@ function validate668(data, { instancePath = "", parentData, parentDataProperty, 
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "_org" || data === "objectId" || data === "objectType" || data === "planType" || data === "creationDate" || data === "planName" || data === "issuer" || data === "planYear" || data === "validFrom" || data === "validTo" || data === "state" || data === "market" || data === "metalLevel" || data === "birthCost" || data === "diabetesCost" || data === "fractureCost" || data === "deductible" || data === "copay" || data === "familyDeductible" || data === "drugDeductible" || data === "familyDrugDeductible" || data === "outOfPocketLimit" || data === "familyOutOfPocketLimit" || data === "familyDeductiblePerPerson" || data === "familyDrugDeductiblePerPerson" || data === "familyOutOfPocketLimitPerPerson" || data === "name" || data === "code" || data === "covered" || data === "coinsurance" || data === "deductibleApplies")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema895.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema943.enum }, message: "must be equal to one of the allowed values" });
   }
   var _valid1 = _errs3 === errors;
   valid0 = valid0 || _valid1;
@@ -21584,7 +22204,7 @@ function validate668(data, { instancePath = "", parentData, parentDataProperty, 
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema895.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema943.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -21605,15 +22225,15 @@ function validate668(data, { instancePath = "", parentData, parentDataProperty, 
   valid0 = valid0 || _valid2;
   const _mark3 = errors;
   const _errs14 = errors;
-  if (!validate669(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate669.errors : append(vErrors, validate669.errors);
+  if (!validate717(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate717.errors : append(vErrors, validate717.errors);
     errors = vErrors.length;
   }
   var _valid4 = _errs14 === errors;
   valid0 = valid0 || _valid4;
   const _mark4 = errors;
   if (!valid0) {
-    const _chosen0 = func91(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4]);
+    const _chosen0 = func92(data, instancePath + "", vErrors, [_mark0, _mark1, _mark2, _mark3, _mark4]);
     errors = _errs0;
     if (vErrors !== null) {
       if (_errs0) {
@@ -21638,10 +22258,10 @@ function validate668(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
   }
-  validate668.errors = vErrors;
+  validate716.errors = vErrors;
   return errors === 0;
 }
-function validate624(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate672(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21659,7 +22279,7 @@ function validate624(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length < 2 && func0(data0) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern25.test(data0)) {
+        if (!pattern27.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/name", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"' });
         }
       } else {
@@ -21681,30 +22301,30 @@ function validate624(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate625(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate625.errors : append(vErrors, validate625.errors);
+      if (!validate673(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate673.errors : append(vErrors, validate673.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate664(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate664.errors : append(vErrors, validate664.errors);
+      if (!validate712(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate712.errors : append(vErrors, validate712.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate668(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate668.errors : append(vErrors, validate668.errors);
+      if (!validate716(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate716.errors : append(vErrors, validate716.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate624.errors = vErrors;
+  validate672.errors = vErrors;
   return errors === 0;
 }
-function validate623(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate671(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21725,7 +22345,7 @@ function validate623(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema880.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema928.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
@@ -21740,7 +22360,7 @@ function validate623(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/score_mode", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data2 === "none" || data2 === "avg" || data2 === "sum" || data2 === "max" || data2 === "min")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score_mode", keyword: "enum", params: { allowedValues: schema879.properties.score_mode.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score_mode", keyword: "enum", params: { allowedValues: schema927.properties.score_mode.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.min_children !== undefined && func3.call(data, "min_children")) {
@@ -21772,8 +22392,8 @@ function validate623(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate624(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate624.errors : append(vErrors, validate624.errors);
+      if (!validate672(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate672.errors : append(vErrors, validate672.errors);
         errors = vErrors.length;
       }
     }
@@ -21793,11 +22413,11 @@ function validate623(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate623.errors = vErrors;
+  validate671.errors = vErrors;
   return errors === 0;
 }
-var schema902 = { "type": "string", "enum": ["plan", "linkedPlanService", "linkedPlanServices"] };
-function validate677(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema950 = { "type": "string", "enum": ["plan", "linkedPlanService", "linkedPlanServices"] };
+function validate725(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21818,7 +22438,7 @@ function validate677(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/parent_type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "plan" || data0 === "linkedPlanService" || data0 === "linkedPlanServices")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/parent_type", keyword: "enum", params: { allowedValues: schema902.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/parent_type", keyword: "enum", params: { allowedValues: schema950.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
@@ -21833,8 +22453,8 @@ function validate677(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
-      if (!validate624(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate624.errors : append(vErrors, validate624.errors);
+      if (!validate672(data.inner_hits, { instancePath: instancePath + "/inner_hits", parentData: data, parentDataProperty: "inner_hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate672.errors : append(vErrors, validate672.errors);
         errors = vErrors.length;
       }
     }
@@ -21854,10 +22474,10 @@ function validate677(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate677.errors = vErrors;
+  validate725.errors = vErrors;
   return errors === 0;
 }
-function validate680(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate728(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21878,7 +22498,7 @@ function validate680(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema880.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema928.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.id !== undefined && func3.call(data, "id")) {
@@ -21890,7 +22510,7 @@ function validate680(data, { instancePath = "", parentData, parentDataProperty, 
         if (data1.length < 2 && func0(data1) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/id", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data1)) {
+        if (!pattern30.test(data1)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/id", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -21913,10 +22533,10 @@ function validate680(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate680.errors = vErrors;
+  validate728.errors = vErrors;
   return errors === 0;
 }
-function validate682(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate730(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21941,10 +22561,10 @@ function validate682(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate682.errors = vErrors;
+  validate730.errors = vErrors;
   return errors === 0;
 }
-function validate382(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate430(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -21955,116 +22575,116 @@ function validate382(data, { instancePath = "", parentData, parentDataProperty, 
       errors = (vErrors ??= []).push({ instancePath, keyword: "minProperties", params: { limit: 1 }, message: "must NOT have fewer than 1 properties" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema768.properties, key0)) {
+      if (!func3.call(schema816.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["match", "match_phrase", "multi_match", "term", "terms", "range", "exists", "prefix", "wildcard", "fuzzy", "ids", "bool", "has_child", "has_parent", "parent_id", "match_all"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.match !== undefined && func3.call(data, "match")) {
-      if (!validate383(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate383.errors : append(vErrors, validate383.errors);
+      if (!validate431(data.match, { instancePath: instancePath + "/match", parentData: data, parentDataProperty: "match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate431.errors : append(vErrors, validate431.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_phrase !== undefined && func3.call(data, "match_phrase")) {
-      if (!validate439(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate439.errors : append(vErrors, validate439.errors);
+      if (!validate487(data.match_phrase, { instancePath: instancePath + "/match_phrase", parentData: data, parentDataProperty: "match_phrase", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate487.errors : append(vErrors, validate487.errors);
         errors = vErrors.length;
       }
     }
     if (data.multi_match !== undefined && func3.call(data, "multi_match")) {
-      if (!validate446(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate446.errors : append(vErrors, validate446.errors);
+      if (!validate494(data.multi_match, { instancePath: instancePath + "/multi_match", parentData: data, parentDataProperty: "multi_match", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate494.errors : append(vErrors, validate494.errors);
         errors = vErrors.length;
       }
     }
     if (data.term !== undefined && func3.call(data, "term")) {
-      if (!validate448(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate448.errors : append(vErrors, validate448.errors);
+      if (!validate496(data.term, { instancePath: instancePath + "/term", parentData: data, parentDataProperty: "term", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate496.errors : append(vErrors, validate496.errors);
         errors = vErrors.length;
       }
     }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate504(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate504.errors : append(vErrors, validate504.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate527(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate527.errors : append(vErrors, validate527.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.exists !== undefined && func3.call(data, "exists")) {
-      if (!validate550(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate550.errors : append(vErrors, validate550.errors);
-        errors = vErrors.length;
-      }
-    }
-    if (data.prefix !== undefined && func3.call(data, "prefix")) {
-      if (!validate552(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
+      if (!validate552(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
         vErrors = vErrors === null ? validate552.errors : append(vErrors, validate552.errors);
         errors = vErrors.length;
       }
     }
+    if (data.range !== undefined && func3.call(data, "range")) {
+      if (!validate575(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate575.errors : append(vErrors, validate575.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.exists !== undefined && func3.call(data, "exists")) {
+      if (!validate598(data.exists, { instancePath: instancePath + "/exists", parentData: data, parentDataProperty: "exists", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate598.errors : append(vErrors, validate598.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.prefix !== undefined && func3.call(data, "prefix")) {
+      if (!validate600(data.prefix, { instancePath: instancePath + "/prefix", parentData: data, parentDataProperty: "prefix", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate600.errors : append(vErrors, validate600.errors);
+        errors = vErrors.length;
+      }
+    }
     if (data.wildcard !== undefined && func3.call(data, "wildcard")) {
-      if (!validate569(data.wildcard, { instancePath: instancePath + "/wildcard", parentData: data, parentDataProperty: "wildcard", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate569.errors : append(vErrors, validate569.errors);
+      if (!validate617(data.wildcard, { instancePath: instancePath + "/wildcard", parentData: data, parentDataProperty: "wildcard", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate617.errors : append(vErrors, validate617.errors);
         errors = vErrors.length;
       }
     }
     if (data.fuzzy !== undefined && func3.call(data, "fuzzy")) {
-      if (!validate591(data.fuzzy, { instancePath: instancePath + "/fuzzy", parentData: data, parentDataProperty: "fuzzy", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate591.errors : append(vErrors, validate591.errors);
+      if (!validate639(data.fuzzy, { instancePath: instancePath + "/fuzzy", parentData: data, parentDataProperty: "fuzzy", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate639.errors : append(vErrors, validate639.errors);
         errors = vErrors.length;
       }
     }
     if (data.ids !== undefined && func3.call(data, "ids")) {
-      if (!validate613(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate613.errors : append(vErrors, validate613.errors);
+      if (!validate661(data.ids, { instancePath: instancePath + "/ids", parentData: data, parentDataProperty: "ids", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate661.errors : append(vErrors, validate661.errors);
         errors = vErrors.length;
       }
     }
     if (data.bool !== undefined && func3.call(data, "bool")) {
-      if (!validate616(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate616.errors : append(vErrors, validate616.errors);
+      if (!validate664(data.bool, { instancePath: instancePath + "/bool", parentData: data, parentDataProperty: "bool", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate664.errors : append(vErrors, validate664.errors);
         errors = vErrors.length;
       }
     }
     if (data.has_child !== undefined && func3.call(data, "has_child")) {
-      if (!validate623(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate623.errors : append(vErrors, validate623.errors);
+      if (!validate671(data.has_child, { instancePath: instancePath + "/has_child", parentData: data, parentDataProperty: "has_child", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate671.errors : append(vErrors, validate671.errors);
         errors = vErrors.length;
       }
     }
     if (data.has_parent !== undefined && func3.call(data, "has_parent")) {
-      if (!validate677(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate677.errors : append(vErrors, validate677.errors);
+      if (!validate725(data.has_parent, { instancePath: instancePath + "/has_parent", parentData: data, parentDataProperty: "has_parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate725.errors : append(vErrors, validate725.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent_id !== undefined && func3.call(data, "parent_id")) {
-      if (!validate680(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate680.errors : append(vErrors, validate680.errors);
+      if (!validate728(data.parent_id, { instancePath: instancePath + "/parent_id", parentData: data, parentDataProperty: "parent_id", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate728.errors : append(vErrors, validate728.errors);
         errors = vErrors.length;
       }
     }
     if (data.match_all !== undefined && func3.call(data, "match_all")) {
-      if (!validate682(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate682.errors : append(vErrors, validate682.errors);
+      if (!validate730(data.match_all, { instancePath: instancePath + "/match_all", parentData: data, parentDataProperty: "match_all", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate730.errors : append(vErrors, validate730.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate382.errors = vErrors;
+  validate430.errors = vErrors;
   return errors === 0;
 }
-var schema912 = { "type": "object", "additionalProperties": false, "properties": { "terms": { "$ref": "#/$defs/TermsAggregation" }, "stats": { "$ref": "#/$defs/StatsAggregation" }, "avg": { "$ref": "#/$defs/NumberAggregation" }, "min": { "$ref": "#/$defs/NumberAggregation" }, "max": { "$ref": "#/$defs/NumberAggregation" }, "sum": { "$ref": "#/$defs/NumberAggregation" }, "value_count": { "$ref": "#/$defs/CountAggregation" }, "cardinality": { "$ref": "#/$defs/CountAggregation" }, "percentiles": { "$ref": "#/$defs/PercentilesAggregation" }, "range": { "$ref": "#/$defs/RangeAggregation" }, "histogram": { "$ref": "#/$defs/HistogramAggregation" }, "date_histogram": { "$ref": "#/$defs/DateHistogramAggregation" }, "filter": { "$ref": "#/$defs/SearchQuery" }, "children": { "$ref": "#/$defs/JoinAggregation" }, "parent": { "$ref": "#/$defs/JoinAggregation" }, "aggs": { "$ref": "#/$defs/SearchAggregations" } } };
-var schema913 = { "type": "object", "additionalProperties": false, "required": ["field"], "properties": { "field": { "anyOf": [{ "title": "a field", "$ref": "#/$defs/GroupField" }, { "title": "attributes.NAME", "$ref": "#/$defs/AttributeField" }] }, "size": { "type": "integer", "minimum": 1, "maximum": 100 }, "missing": { "anyOf": [{ "title": "a text", "$ref": "#/$defs/SearchText" }, { "title": "a number", "type": "number" }, { "title": "a boolean", "type": "boolean" }] }, "order": { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_count": { "type": "string", "enum": ["desc"] }, "_key": { "type": "string", "enum": ["asc", "desc"] } } } } };
-var schema914 = { "type": "string", "enum": ["planId", "relation", "attributes", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
-function validate688(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema960 = { "type": "object", "additionalProperties": false, "properties": { "terms": { "$ref": "#/$defs/TermsAggregation" }, "stats": { "$ref": "#/$defs/StatsAggregation" }, "avg": { "$ref": "#/$defs/NumberAggregation" }, "min": { "$ref": "#/$defs/NumberAggregation" }, "max": { "$ref": "#/$defs/NumberAggregation" }, "sum": { "$ref": "#/$defs/NumberAggregation" }, "value_count": { "$ref": "#/$defs/CountAggregation" }, "cardinality": { "$ref": "#/$defs/CountAggregation" }, "percentiles": { "$ref": "#/$defs/PercentilesAggregation" }, "range": { "$ref": "#/$defs/RangeAggregation" }, "histogram": { "$ref": "#/$defs/HistogramAggregation" }, "date_histogram": { "$ref": "#/$defs/DateHistogramAggregation" }, "filter": { "$ref": "#/$defs/SearchQuery" }, "children": { "$ref": "#/$defs/JoinAggregation" }, "parent": { "$ref": "#/$defs/JoinAggregation" }, "aggs": { "$ref": "#/$defs/SearchAggregations" } } };
+var schema961 = { "type": "object", "additionalProperties": false, "required": ["field"], "properties": { "field": { "anyOf": [{ "title": "a field", "$ref": "#/$defs/GroupField" }, { "title": "attributes.NAME", "$ref": "#/$defs/AttributeField" }] }, "size": { "type": "integer", "minimum": 1, "maximum": 100 }, "missing": { "anyOf": [{ "title": "a text", "$ref": "#/$defs/SearchText" }, { "title": "a number", "type": "number" }, { "title": "a boolean", "type": "boolean" }] }, "order": { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "_count": { "type": "string", "enum": ["desc"] }, "_key": { "type": "string", "enum": ["asc", "desc"] } } } } };
+var schema962 = { "type": "string", "enum": ["planId", "relation", "attributes", "_org", "objectId", "objectType", "planType", "creationDate", "planName.keyword", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "name.keyword", "code", "covered", "coinsurance", "deductibleApplies"] };
+function validate736(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22086,7 +22706,7 @@ function validate688(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "attributes" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema914.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema962.enum }, message: "must be equal to one of the allowed values" });
       }
       var _valid0 = _errs4 === errors;
       valid1 = valid1 || _valid0;
@@ -22096,7 +22716,7 @@ function validate688(data, { instancePath = "", parentData, parentDataProperty, 
         if (data0.length > 75 && func0(data0) > 75) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "maxLength", params: { limit: 75 }, message: "must NOT have more than 75 characters" });
         }
-        if (!pattern199.test(data0)) {
+        if (!pattern213.test(data0)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "pattern", params: { pattern: "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$" }, message: 'must match pattern "' + "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$" + '"' });
         }
       } else {
@@ -22106,7 +22726,7 @@ function validate688(data, { instancePath = "", parentData, parentDataProperty, 
       valid1 = valid1 || _valid1;
       const _mark2 = errors;
       if (!valid1) {
-        const _chosen0 = func91(data0, instancePath + "/field", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data0, instancePath + "/field", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs3;
         if (vErrors !== null) {
           if (_errs3) {
@@ -22159,7 +22779,7 @@ function validate688(data, { instancePath = "", parentData, parentDataProperty, 
         if (data2.length < 2 && func0(data2) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern28.test(data2)) {
+        if (!pattern30.test(data2)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/missing", keyword: "pattern", params: { pattern: "^[^\\uD800-\\uDFFF]*$" }, message: 'must match pattern "' + "^[^\\uD800-\\uDFFF]*$" + '"' });
         }
       } else {
@@ -22183,7 +22803,7 @@ function validate688(data, { instancePath = "", parentData, parentDataProperty, 
       valid4 = valid4 || _valid4;
       const _mark6 = errors;
       if (!valid4) {
-        const _chosen1 = func91(data2, instancePath + "/missing", vErrors, [_mark3, _mark4, _mark5, _mark6]);
+        const _chosen1 = func92(data2, instancePath + "/missing", vErrors, [_mark3, _mark4, _mark5, _mark6]);
         errors = _errs13;
         if (vErrors !== null) {
           if (_errs13) {
@@ -22229,7 +22849,7 @@ function validate688(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_count", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data4 === "desc")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_count", keyword: "enum", params: { allowedValues: schema913.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_count", keyword: "enum", params: { allowedValues: schema961.properties.order.properties._count.enum }, message: "must be equal to one of the allowed values" });
           }
         }
         if (data3._key !== undefined && func3.call(data3, "_key")) {
@@ -22238,7 +22858,7 @@ function validate688(data, { instancePath = "", parentData, parentDataProperty, 
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_key", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data5 === "asc" || data5 === "desc")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_key", keyword: "enum", params: { allowedValues: schema913.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/order/_key", keyword: "enum", params: { allowedValues: schema961.properties.order.properties._key.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -22248,11 +22868,11 @@ function validate688(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate688.errors = vErrors;
+  validate736.errors = vErrors;
   return errors === 0;
 }
-var schema918 = { "type": "string", "enum": ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
-function validate690(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema966 = { "type": "string", "enum": ["planYear", "birthCost", "diabetesCost", "fractureCost", "deductible", "copay", "familyDeductible", "drugDeductible", "familyDrugDeductible", "outOfPocketLimit", "familyOutOfPocketLimit", "familyDeductiblePerPerson", "familyDrugDeductiblePerPerson", "familyOutOfPocketLimitPerPerson", "coinsurance"] };
+function validate738(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22270,16 +22890,16 @@ function validate690(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema918.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema966.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate690.errors = vErrors;
+  validate738.errors = vErrors;
   return errors === 0;
 }
-function validate692(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate740(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22297,16 +22917,16 @@ function validate692(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema918.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema966.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate692.errors = vErrors;
+  validate740.errors = vErrors;
   return errors === 0;
 }
-function validate697(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate745(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22324,16 +22944,16 @@ function validate697(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planId" || data0 === "relation" || data0 === "attributes" || data0 === "_org" || data0 === "objectId" || data0 === "objectType" || data0 === "planType" || data0 === "creationDate" || data0 === "planName.keyword" || data0 === "issuer" || data0 === "planYear" || data0 === "validFrom" || data0 === "validTo" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "name.keyword" || data0 === "code" || data0 === "covered" || data0 === "coinsurance" || data0 === "deductibleApplies")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema914.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema962.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate697.errors = vErrors;
+  validate745.errors = vErrors;
   return errors === 0;
 }
-function validate700(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate748(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22351,7 +22971,7 @@ function validate700(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema918.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema966.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.percents !== undefined && func3.call(data, "percents")) {
@@ -22411,10 +23031,10 @@ function validate700(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate700.errors = vErrors;
+  validate748.errors = vErrors;
   return errors === 0;
 }
-function validate702(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate750(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22435,7 +23055,7 @@ function validate702(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema918.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema966.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.ranges !== undefined && func3.call(data, "ranges")) {
@@ -22481,7 +23101,7 @@ function validate702(data, { instancePath = "", parentData, parentDataProperty, 
                   if (data3.length < 2 && func0(data3) < 1) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/ranges/" + i0 + "/key", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
                   }
-                  if (!pattern25.test(data3)) {
+                  if (!pattern27.test(data3)) {
                     errors = (vErrors ??= []).push({ instancePath: instancePath + "/ranges/" + i0 + "/key", keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"' });
                   }
                 } else {
@@ -22525,10 +23145,10 @@ function validate702(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate702.errors = vErrors;
+  validate750.errors = vErrors;
   return errors === 0;
 }
-function validate704(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate752(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22552,7 +23172,7 @@ function validate704(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planYear" || data0 === "birthCost" || data0 === "diabetesCost" || data0 === "fractureCost" || data0 === "deductible" || data0 === "copay" || data0 === "familyDeductible" || data0 === "drugDeductible" || data0 === "familyDrugDeductible" || data0 === "outOfPocketLimit" || data0 === "familyOutOfPocketLimit" || data0 === "familyDeductiblePerPerson" || data0 === "familyDrugDeductiblePerPerson" || data0 === "familyOutOfPocketLimitPerPerson" || data0 === "coinsurance")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema918.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema966.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.interval !== undefined && func3.call(data, "interval")) {
@@ -22612,12 +23232,12 @@ function validate704(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate704.errors = vErrors;
+  validate752.errors = vErrors;
   return errors === 0;
 }
-var schema930 = { "type": "object", "additionalProperties": false, "required": ["field", "calendar_interval", "hard_bounds"], "properties": { "field": { "$ref": "#/$defs/DateField" }, "calendar_interval": { "type": "string", "enum": ["day", "week", "month", "quarter", "year"] }, "min_doc_count": { "type": "integer", "minimum": 0, "maximum": 1e6 }, "hard_bounds": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "$ref": "#/$defs/CalendarDate" }, "max": { "$ref": "#/$defs/CalendarDate" } } } } };
-var schema931 = { "type": "string", "enum": ["creationDate", "validFrom", "validTo"] };
-function validate706(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema978 = { "type": "object", "additionalProperties": false, "required": ["field", "calendar_interval", "hard_bounds"], "properties": { "field": { "$ref": "#/$defs/DateField" }, "calendar_interval": { "type": "string", "enum": ["day", "week", "month", "quarter", "year"] }, "min_doc_count": { "type": "integer", "minimum": 0, "maximum": 1e6 }, "hard_bounds": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "$ref": "#/$defs/CalendarDate" }, "max": { "$ref": "#/$defs/CalendarDate" } } } } };
+var schema979 = { "type": "string", "enum": ["creationDate", "validFrom", "validTo"] };
+function validate754(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22641,7 +23261,7 @@ function validate706(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "creationDate" || data0 === "validFrom" || data0 === "validTo")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema931.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/field", keyword: "enum", params: { allowedValues: schema979.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.calendar_interval !== undefined && func3.call(data, "calendar_interval")) {
@@ -22650,7 +23270,7 @@ function validate706(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/calendar_interval", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "day" || data1 === "week" || data1 === "month" || data1 === "quarter" || data1 === "year")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/calendar_interval", keyword: "enum", params: { allowedValues: schema930.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/calendar_interval", keyword: "enum", params: { allowedValues: schema978.properties.calendar_interval.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.min_doc_count !== undefined && func3.call(data, "min_doc_count")) {
@@ -22688,7 +23308,7 @@ function validate706(data, { instancePath = "", parentData, parentDataProperty, 
           const _mark0 = errors;
           const _errs16 = errors;
           if (typeof data4 === "string") {
-            if (!pattern16.test(data4)) {
+            if (!pattern18.test(data4)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/hard_bounds/min", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
             }
           } else {
@@ -22699,7 +23319,7 @@ function validate706(data, { instancePath = "", parentData, parentDataProperty, 
           const _mark1 = errors;
           const _errs18 = errors;
           if (typeof data4 === "string") {
-            if (!pattern17.test(data4)) {
+            if (!pattern19.test(data4)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/hard_bounds/min", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
             }
           } else {
@@ -22709,7 +23329,7 @@ function validate706(data, { instancePath = "", parentData, parentDataProperty, 
           valid4 = valid4 || _valid1;
           const _mark2 = errors;
           if (!valid4) {
-            const _chosen0 = func91(data4, instancePath + "/hard_bounds/min", vErrors, [_mark0, _mark1, _mark2]);
+            const _chosen0 = func92(data4, instancePath + "/hard_bounds/min", vErrors, [_mark0, _mark1, _mark2]);
             errors = _errs15;
             if (vErrors !== null) {
               if (_errs15) {
@@ -22752,7 +23372,7 @@ function validate706(data, { instancePath = "", parentData, parentDataProperty, 
           const _mark3 = errors;
           const _errs24 = errors;
           if (typeof data5 === "string") {
-            if (!pattern16.test(data5)) {
+            if (!pattern18.test(data5)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/hard_bounds/max", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
             }
           } else {
@@ -22763,7 +23383,7 @@ function validate706(data, { instancePath = "", parentData, parentDataProperty, 
           const _mark4 = errors;
           const _errs26 = errors;
           if (typeof data5 === "string") {
-            if (!pattern17.test(data5)) {
+            if (!pattern19.test(data5)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/hard_bounds/max", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
             }
           } else {
@@ -22773,7 +23393,7 @@ function validate706(data, { instancePath = "", parentData, parentDataProperty, 
           valid6 = valid6 || _valid3;
           const _mark5 = errors;
           if (!valid6) {
-            const _chosen1 = func91(data5, instancePath + "/hard_bounds/max", vErrors, [_mark3, _mark4, _mark5]);
+            const _chosen1 = func92(data5, instancePath + "/hard_bounds/max", vErrors, [_mark3, _mark4, _mark5]);
             errors = _errs23;
             if (vErrors !== null) {
               if (_errs23) {
@@ -22816,10 +23436,10 @@ function validate706(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate706.errors = vErrors;
+  validate754.errors = vErrors;
   return errors === 0;
 }
-function validate709(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate757(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22837,112 +23457,112 @@ function validate709(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data0 === "planCostShare" || data0 === "linkedPlanService" || data0 === "linkedService" || data0 === "planserviceCostShare" || data0 === "benefit" || data0 === "planCostShares" || data0 === "linkedPlanServices" || data0 === "planserviceCostShares" || data0 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema880.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "enum", params: { allowedValues: schema928.enum }, message: "must be equal to one of the allowed values" });
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate709.errors = vErrors;
+  validate757.errors = vErrors;
   return errors === 0;
 }
-var wrapper4 = { validate: validate686 };
-function validate687(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var wrapper4 = { validate: validate734 };
+function validate735(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema912.properties, key0)) {
+      if (!func3.call(schema960.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["terms", "stats", "avg", "min", "max", "sum", "value_count", "cardinality", "percentiles", "range", "histogram", "date_histogram", "filter", "children", "parent", "aggs"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.terms !== undefined && func3.call(data, "terms")) {
-      if (!validate688(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate688.errors : append(vErrors, validate688.errors);
+      if (!validate736(data.terms, { instancePath: instancePath + "/terms", parentData: data, parentDataProperty: "terms", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate736.errors : append(vErrors, validate736.errors);
         errors = vErrors.length;
       }
     }
     if (data.stats !== undefined && func3.call(data, "stats")) {
-      if (!validate690(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate690.errors : append(vErrors, validate690.errors);
+      if (!validate738(data.stats, { instancePath: instancePath + "/stats", parentData: data, parentDataProperty: "stats", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate738.errors : append(vErrors, validate738.errors);
         errors = vErrors.length;
       }
     }
     if (data.avg !== undefined && func3.call(data, "avg")) {
-      if (!validate692(data.avg, { instancePath: instancePath + "/avg", parentData: data, parentDataProperty: "avg", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate692.errors : append(vErrors, validate692.errors);
+      if (!validate740(data.avg, { instancePath: instancePath + "/avg", parentData: data, parentDataProperty: "avg", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate740.errors : append(vErrors, validate740.errors);
         errors = vErrors.length;
       }
     }
     if (data.min !== undefined && func3.call(data, "min")) {
-      if (!validate692(data.min, { instancePath: instancePath + "/min", parentData: data, parentDataProperty: "min", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate692.errors : append(vErrors, validate692.errors);
+      if (!validate740(data.min, { instancePath: instancePath + "/min", parentData: data, parentDataProperty: "min", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate740.errors : append(vErrors, validate740.errors);
         errors = vErrors.length;
       }
     }
     if (data.max !== undefined && func3.call(data, "max")) {
-      if (!validate692(data.max, { instancePath: instancePath + "/max", parentData: data, parentDataProperty: "max", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate692.errors : append(vErrors, validate692.errors);
+      if (!validate740(data.max, { instancePath: instancePath + "/max", parentData: data, parentDataProperty: "max", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate740.errors : append(vErrors, validate740.errors);
         errors = vErrors.length;
       }
     }
     if (data.sum !== undefined && func3.call(data, "sum")) {
-      if (!validate692(data.sum, { instancePath: instancePath + "/sum", parentData: data, parentDataProperty: "sum", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate692.errors : append(vErrors, validate692.errors);
+      if (!validate740(data.sum, { instancePath: instancePath + "/sum", parentData: data, parentDataProperty: "sum", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate740.errors : append(vErrors, validate740.errors);
         errors = vErrors.length;
       }
     }
     if (data.value_count !== undefined && func3.call(data, "value_count")) {
-      if (!validate697(data.value_count, { instancePath: instancePath + "/value_count", parentData: data, parentDataProperty: "value_count", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate697.errors : append(vErrors, validate697.errors);
+      if (!validate745(data.value_count, { instancePath: instancePath + "/value_count", parentData: data, parentDataProperty: "value_count", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate745.errors : append(vErrors, validate745.errors);
         errors = vErrors.length;
       }
     }
     if (data.cardinality !== undefined && func3.call(data, "cardinality")) {
-      if (!validate697(data.cardinality, { instancePath: instancePath + "/cardinality", parentData: data, parentDataProperty: "cardinality", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate697.errors : append(vErrors, validate697.errors);
+      if (!validate745(data.cardinality, { instancePath: instancePath + "/cardinality", parentData: data, parentDataProperty: "cardinality", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate745.errors : append(vErrors, validate745.errors);
         errors = vErrors.length;
       }
     }
     if (data.percentiles !== undefined && func3.call(data, "percentiles")) {
-      if (!validate700(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate700.errors : append(vErrors, validate700.errors);
+      if (!validate748(data.percentiles, { instancePath: instancePath + "/percentiles", parentData: data, parentDataProperty: "percentiles", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate748.errors : append(vErrors, validate748.errors);
         errors = vErrors.length;
       }
     }
     if (data.range !== undefined && func3.call(data, "range")) {
-      if (!validate702(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate702.errors : append(vErrors, validate702.errors);
+      if (!validate750(data.range, { instancePath: instancePath + "/range", parentData: data, parentDataProperty: "range", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate750.errors : append(vErrors, validate750.errors);
         errors = vErrors.length;
       }
     }
     if (data.histogram !== undefined && func3.call(data, "histogram")) {
-      if (!validate704(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate704.errors : append(vErrors, validate704.errors);
+      if (!validate752(data.histogram, { instancePath: instancePath + "/histogram", parentData: data, parentDataProperty: "histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate752.errors : append(vErrors, validate752.errors);
         errors = vErrors.length;
       }
     }
     if (data.date_histogram !== undefined && func3.call(data, "date_histogram")) {
-      if (!validate706(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate706.errors : append(vErrors, validate706.errors);
+      if (!validate754(data.date_histogram, { instancePath: instancePath + "/date_histogram", parentData: data, parentDataProperty: "date_histogram", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate754.errors : append(vErrors, validate754.errors);
         errors = vErrors.length;
       }
     }
     if (data.filter !== undefined && func3.call(data, "filter")) {
-      if (!validate382(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate430(data.filter, { instancePath: instancePath + "/filter", parentData: data, parentDataProperty: "filter", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate430.errors : append(vErrors, validate430.errors);
         errors = vErrors.length;
       }
     }
     if (data.children !== undefined && func3.call(data, "children")) {
-      if (!validate709(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate709.errors : append(vErrors, validate709.errors);
+      if (!validate757(data.children, { instancePath: instancePath + "/children", parentData: data, parentDataProperty: "children", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate757.errors : append(vErrors, validate757.errors);
         errors = vErrors.length;
       }
     }
     if (data.parent !== undefined && func3.call(data, "parent")) {
-      if (!validate709(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate709.errors : append(vErrors, validate709.errors);
+      if (!validate757(data.parent, { instancePath: instancePath + "/parent", parentData: data, parentDataProperty: "parent", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate757.errors : append(vErrors, validate757.errors);
         errors = vErrors.length;
       }
     }
@@ -22955,10 +23575,10 @@ function validate687(data, { instancePath = "", parentData, parentDataProperty, 
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate687.errors = vErrors;
+  validate735.errors = vErrors;
   return errors === 0;
 }
-function validate686(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate734(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -22974,7 +23594,7 @@ function validate686(data, { instancePath = "", parentData, parentDataProperty, 
         if (func0(key0) < 1) {
           errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters", propertyName: key0 });
         }
-        if (!pattern25.test(key0)) {
+        if (!pattern27.test(key0)) {
           errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*$" + '"', propertyName: key0 });
         }
       } else {
@@ -22986,29 +23606,29 @@ function validate686(data, { instancePath = "", parentData, parentDataProperty, 
       }
     }
     for (const key1 of Object.keys(data)) {
-      if (!validate687(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate687.errors : append(vErrors, validate687.errors);
+      if (!validate735(data[key1], { instancePath: instancePath + "/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key1, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate735.errors : append(vErrors, validate735.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate686.errors = vErrors;
+  validate734.errors = vErrors;
   return errors === 0;
 }
-function validate1427(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1490(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema767.properties, key0)) {
+      if (!func3.call(schema815.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["query", "size", "from", "sort", "aggs", "highlight", "_source", "track_total_hits", "paged", "cursor"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.query !== undefined && func3.call(data, "query")) {
-      if (!validate382(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate382.errors : append(vErrors, validate382.errors);
+      if (!validate430(data.query, { instancePath: instancePath + "/query", parentData: data, parentDataProperty: "query", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate430.errors : append(vErrors, validate430.errors);
         errors = vErrors.length;
       }
     }
@@ -23041,26 +23661,26 @@ function validate1427(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
-      if (!validate625(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate625.errors : append(vErrors, validate625.errors);
+      if (!validate673(data.sort, { instancePath: instancePath + "/sort", parentData: data, parentDataProperty: "sort", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate673.errors : append(vErrors, validate673.errors);
         errors = vErrors.length;
       }
     }
     if (data.aggs !== undefined && func3.call(data, "aggs")) {
-      if (!validate686(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate686.errors : append(vErrors, validate686.errors);
+      if (!validate734(data.aggs, { instancePath: instancePath + "/aggs", parentData: data, parentDataProperty: "aggs", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate734.errors : append(vErrors, validate734.errors);
         errors = vErrors.length;
       }
     }
     if (data.highlight !== undefined && func3.call(data, "highlight")) {
-      if (!validate664(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate664.errors : append(vErrors, validate664.errors);
+      if (!validate712(data.highlight, { instancePath: instancePath + "/highlight", parentData: data, parentDataProperty: "highlight", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate712.errors : append(vErrors, validate712.errors);
         errors = vErrors.length;
       }
     }
     if (data._source !== undefined && func3.call(data, "_source")) {
-      if (!validate668(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate668.errors : append(vErrors, validate668.errors);
+      if (!validate716(data._source, { instancePath: instancePath + "/_source", parentData: data, parentDataProperty: "_source", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate716.errors : append(vErrors, validate716.errors);
         errors = vErrors.length;
       }
     }
@@ -23092,7 +23712,7 @@ function validate1427(data, { instancePath = "", parentData, parentDataProperty,
       valid1 = valid1 || _valid1;
       const _mark2 = errors;
       if (!valid1) {
-        const _chosen0 = func91(data7, instancePath + "/track_total_hits", vErrors, [_mark0, _mark1, _mark2]);
+        const _chosen0 = func92(data7, instancePath + "/track_total_hits", vErrors, [_mark0, _mark1, _mark2]);
         errors = _errs12;
         if (vErrors !== null) {
           if (_errs12) {
@@ -23139,24 +23759,24 @@ function validate1427(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1427.errors = vErrors;
+  validate1490.errors = vErrors;
   return errors === 0;
 }
-function validate1426(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1489(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1427(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1427.errors : append(vErrors, validate1427.errors);
+  if (!validate1490(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1490.errors : append(vErrors, validate1490.errors);
     errors = vErrors.length;
   }
-  validate1426.errors = vErrors;
+  validate1489.errors = vErrors;
   return errors === 0;
 }
-var checkSearchResult = validate1434;
-var schema1214 = { "type": "object", "additionalProperties": false, "required": ["value", "relation"], "properties": { "value": { "type": "integer", "minimum": 0 }, "relation": { "type": "string", "enum": ["eq", "gte"] } } };
-var schema1215 = { "type": "object", "additionalProperties": false, "required": ["objectId", "relation", "planId", "revision", "etag", "score"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "relation": { "$ref": "#/$defs/Relation" }, "planId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "parentId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "score": { "type": ["number", "null"] }, "sort": { "type": "array", "items": { "type": ["string", "number", "boolean", "null"] } }, "source": { "type": "object", "additionalProperties": true }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "innerHits": { "type": "object", "additionalProperties": { "$ref": "#/$defs/SearchInnerResult" } } } };
-var wrapper5 = { validate: validate1209 };
-function validate1210(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSearchResult = validate1497;
+var schema1262 = { "type": "object", "additionalProperties": false, "required": ["value", "relation"], "properties": { "value": { "type": "integer", "minimum": 0 }, "relation": { "type": "string", "enum": ["eq", "gte"] } } };
+var schema1263 = { "type": "object", "additionalProperties": false, "required": ["objectId", "relation", "planId", "revision", "etag", "score"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "relation": { "$ref": "#/$defs/Relation" }, "planId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "parentId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "score": { "type": ["number", "null"] }, "sort": { "type": "array", "items": { "type": ["string", "number", "boolean", "null"] } }, "source": { "type": "object", "additionalProperties": true }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "innerHits": { "type": "object", "additionalProperties": { "$ref": "#/$defs/SearchInnerResult" } } } };
+var wrapper5 = { validate: validate1257 };
+function validate1258(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -23202,7 +23822,7 @@ function validate1210(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data2 === "eq" || data2 === "gte")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1214.properties.relation.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1262.properties.relation.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -23256,10 +23876,10 @@ function validate1210(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1210.errors = vErrors;
+  validate1258.errors = vErrors;
   return errors === 0;
 }
-function validate1209(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1257(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -23282,7 +23902,7 @@ function validate1209(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "score" }, message: "must have required property '" + "score" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1215.properties, key0)) {
+      if (!func3.call(schema1263.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "relation", "planId", "_org", "parentId", "revision", "etag", "score", "sort", "source", "highlight", "innerHits"] }, message: "must NOT have additional properties" });
       }
     }
@@ -23308,7 +23928,7 @@ function validate1209(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/relation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
       if (!(data1 === "plan" || data1 === "planCostShare" || data1 === "linkedPlanService" || data1 === "linkedService" || data1 === "planserviceCostShare" || data1 === "benefit" || data1 === "planCostShares" || data1 === "linkedPlanServices" || data1 === "planserviceCostShares" || data1 === "benefits")) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/relation", keyword: "enum", params: { allowedValues: schema810.enum }, message: "must be equal to one of the allowed values" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/relation", keyword: "enum", params: { allowedValues: schema858.enum }, message: "must be equal to one of the allowed values" });
       }
     }
     if (data.planId !== undefined && func3.call(data, "planId")) {
@@ -23336,7 +23956,7 @@ function validate1209(data, { instancePath = "", parentData, parentDataProperty,
         if (data3.length < 2 && func0(data3) < 1) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
         }
-        if (!pattern5.test(data3)) {
+        if (!pattern7.test(data3)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/_org", keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
         }
       } else {
@@ -23376,7 +23996,7 @@ function validate1209(data, { instancePath = "", parentData, parentDataProperty,
     if (data.etag !== undefined && func3.call(data, "etag")) {
       let data6 = data.etag;
       if (typeof data6 === "string") {
-        if (!pattern3.test(data6)) {
+        if (!pattern5.test(data6)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/etag", keyword: "pattern", params: { pattern: '^"[A-Za-z0-9._~-]{1,64}"$' }, message: 'must match pattern "' + '^"[A-Za-z0-9._~-]{1,64}"$' + '"' });
         }
       } else {
@@ -23386,7 +24006,7 @@ function validate1209(data, { instancePath = "", parentData, parentDataProperty,
     if (data.score !== undefined && func3.call(data, "score")) {
       let data7 = data.score;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score", keyword: "type", params: { type: schema1215.properties.score.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score", keyword: "type", params: { type: schema1263.properties.score.type }, message: "must be number,null" });
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
@@ -23396,7 +24016,7 @@ function validate1209(data, { instancePath = "", parentData, parentDataProperty,
         for (let i0 = 0;i0 < len0; i0++) {
           let data9 = data8[i0];
           if (typeof data9 !== "string" && !(typeof data9 == "number" && isFinite(data9)) && typeof data9 !== "boolean" && data9 !== null) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort/" + i0, keyword: "type", params: { type: schema1215.properties.sort.items.type }, message: "must be string,number,boolean,null" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort/" + i0, keyword: "type", params: { type: schema1263.properties.sort.items.type }, message: "must be string,number,boolean,null" });
           }
         }
       } else {
@@ -23433,8 +24053,8 @@ function validate1209(data, { instancePath = "", parentData, parentDataProperty,
       let data14 = data.innerHits;
       if (data14 && typeof data14 == "object" && !Array.isArray(data14)) {
         for (const key2 of Object.keys(data14)) {
-          if (!validate1210(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate1210.errors : append(vErrors, validate1210.errors);
+          if (!validate1258(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate1258.errors : append(vErrors, validate1258.errors);
             errors = vErrors.length;
           }
         }
@@ -23445,13 +24065,13 @@ function validate1209(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1209.errors = vErrors;
+  validate1257.errors = vErrors;
   return errors === 0;
 }
-var schema1226 = { "type": "object", "additionalProperties": false, "properties": { "buckets": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/SearchBucket" } } }, "otherDocCount": { "type": "integer", "minimum": 0 }, "docCount": { "type": "integer", "minimum": 0 }, "count": { "type": "integer", "minimum": 0 }, "min": { "type": ["number", "null"] }, "max": { "type": ["number", "null"] }, "avg": { "type": ["number", "null"] }, "sum": { "type": "number" }, "value": { "type": ["number", "null"] }, "isEstimate": { "type": "boolean" }, "percentiles": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["percent", "value"], "properties": { "percent": { "type": "number", "minimum": 0, "maximum": 100 }, "value": { "type": ["number", "null"] } } } } }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
-var schema1227 = { "type": "object", "additionalProperties": false, "required": ["key", "docCount"], "properties": { "key": { "type": ["string", "number", "boolean"] }, "from": { "type": "number" }, "to": { "type": "number" }, "docCount": { "type": "integer", "minimum": 0 }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
-var wrapper6 = { validate: validate1213 };
-function validate1215(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema1274 = { "type": "object", "additionalProperties": false, "properties": { "buckets": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/SearchBucket" } } }, "otherDocCount": { "type": "integer", "minimum": 0 }, "docCount": { "type": "integer", "minimum": 0 }, "count": { "type": "integer", "minimum": 0 }, "min": { "type": ["number", "null"] }, "max": { "type": ["number", "null"] }, "avg": { "type": ["number", "null"] }, "sum": { "type": "number" }, "value": { "type": ["number", "null"] }, "isEstimate": { "type": "boolean" }, "percentiles": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["percent", "value"], "properties": { "percent": { "type": "number", "minimum": 0, "maximum": 100 }, "value": { "type": ["number", "null"] } } } } }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
+var schema1275 = { "type": "object", "additionalProperties": false, "required": ["key", "docCount"], "properties": { "key": { "type": ["string", "number", "boolean"] }, "from": { "type": "number" }, "to": { "type": "number" }, "docCount": { "type": "integer", "minimum": 0 }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
+var wrapper6 = { validate: validate1261 };
+function validate1263(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -23469,7 +24089,7 @@ function validate1215(data, { instancePath = "", parentData, parentDataProperty,
     if (data.key !== undefined && func3.call(data, "key")) {
       let data0 = data.key;
       if (typeof data0 !== "string" && !(typeof data0 == "number" && isFinite(data0)) && typeof data0 !== "boolean") {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/key", keyword: "type", params: { type: schema1227.properties.key.type }, message: "must be string,number,boolean" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/key", keyword: "type", params: { type: schema1275.properties.key.type }, message: "must be string,number,boolean" });
       }
     }
     if (data.from !== undefined && func3.call(data, "from")) {
@@ -23504,15 +24124,15 @@ function validate1215(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1215.errors = vErrors;
+  validate1263.errors = vErrors;
   return errors === 0;
 }
-function validate1214(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1262(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1226.properties, key0)) {
+      if (!func3.call(schema1274.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["buckets", "otherDocCount", "docCount", "count", "min", "max", "avg", "sum", "value", "isEstimate", "percentiles", "aggregations"] }, message: "must NOT have additional properties" });
       }
     }
@@ -23540,8 +24160,8 @@ function validate1214(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate1215(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate1215.errors : append(vErrors, validate1215.errors);
+            if (!validate1263(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate1263.errors : append(vErrors, validate1263.errors);
               errors = vErrors.length;
             }
           }
@@ -23596,19 +24216,19 @@ function validate1214(data, { instancePath = "", parentData, parentDataProperty,
     if (data.min !== undefined && func3.call(data, "min")) {
       let data5 = data.min;
       if (!(typeof data5 == "number" && isFinite(data5)) && data5 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/min", keyword: "type", params: { type: schema1226.properties.min.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/min", keyword: "type", params: { type: schema1274.properties.min.type }, message: "must be number,null" });
       }
     }
     if (data.max !== undefined && func3.call(data, "max")) {
       let data6 = data.max;
       if (!(typeof data6 == "number" && isFinite(data6)) && data6 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/max", keyword: "type", params: { type: schema1226.properties.max.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/max", keyword: "type", params: { type: schema1274.properties.max.type }, message: "must be number,null" });
       }
     }
     if (data.avg !== undefined && func3.call(data, "avg")) {
       let data7 = data.avg;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/avg", keyword: "type", params: { type: schema1226.properties.avg.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/avg", keyword: "type", params: { type: schema1274.properties.avg.type }, message: "must be number,null" });
       }
     }
     if (data.sum !== undefined && func3.call(data, "sum")) {
@@ -23620,7 +24240,7 @@ function validate1214(data, { instancePath = "", parentData, parentDataProperty,
     if (data.value !== undefined && func3.call(data, "value")) {
       let data9 = data.value;
       if (!(typeof data9 == "number" && isFinite(data9)) && data9 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "type", params: { type: schema1226.properties.value.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "type", params: { type: schema1274.properties.value.type }, message: "must be number,null" });
       }
     }
     if (data.isEstimate !== undefined && func3.call(data, "isEstimate")) {
@@ -23681,7 +24301,7 @@ function validate1214(data, { instancePath = "", parentData, parentDataProperty,
               if (data12.value !== undefined && func3.call(data12, "value")) {
                 let data14 = data12.value;
                 if (!(typeof data14 == "number" && isFinite(data14)) && data14 !== null) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1 + "/value", keyword: "type", params: { type: schema1226.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1 + "/value", keyword: "type", params: { type: schema1274.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" });
                 }
               }
             } else {
@@ -23712,26 +24332,26 @@ function validate1214(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1214.errors = vErrors;
+  validate1262.errors = vErrors;
   return errors === 0;
 }
-function validate1213(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1261(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!validate1214(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate1214.errors : append(vErrors, validate1214.errors);
+      if (!validate1262(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate1262.errors : append(vErrors, validate1262.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1213.errors = vErrors;
+  validate1261.errors = vErrors;
   return errors === 0;
 }
-function validate1435(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1498(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -23809,7 +24429,7 @@ function validate1435(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data6 === "eq" || data6 === "gte")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1214.properties.relation.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1262.properties.relation.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -23840,8 +24460,8 @@ function validate1435(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data7)) {
           const len1 = data7.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate1209(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate1209.errors : append(vErrors, validate1209.errors);
+            if (!validate1257(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate1257.errors : append(vErrors, validate1257.errors);
               errors = vErrors.length;
             }
           }
@@ -23861,8 +24481,8 @@ function validate1435(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.aggregations !== undefined && func3.call(data, "aggregations")) {
-      if (!validate1213(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate1213.errors : append(vErrors, validate1213.errors);
+      if (!validate1261(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate1261.errors : append(vErrors, validate1261.errors);
         errors = vErrors.length;
       }
     }
@@ -23874,39 +24494,39 @@ function validate1435(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1435.errors = vErrors;
+  validate1498.errors = vErrors;
   return errors === 0;
 }
-function validate1434(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1497(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1435(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1435.errors : append(vErrors, validate1435.errors);
+  if (!validate1498(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1498.errors : append(vErrors, validate1498.errors);
     errors = vErrors.length;
   }
-  validate1434.errors = vErrors;
+  validate1497.errors = vErrors;
   return errors === 0;
 }
-var checkState = validate1439;
-function validate1439(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkState = validate1502;
+function validate1502(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
     if (data.length > 2 && func0(data) > 2) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "maxLength", params: { limit: 2 }, message: "must NOT have more than 2 characters" });
     }
-    if (!pattern22.test(data)) {
+    if (!pattern24.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[A-Z]{2}$" }, message: 'must match pattern "' + "^[A-Z]{2}$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1439.errors = vErrors;
+  validate1502.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryInclude = validate1290;
-var schema1302 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
-function validate1290(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryInclude = validate1339;
+var schema1351 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
+function validate1339(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -23936,7 +24556,7 @@ function validate1290(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "meant")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1302.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1351.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -23953,11 +24573,11 @@ function validate1290(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1290.errors = vErrors;
+  validate1339.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryLimit = validate1291;
-function validate1291(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryLimit = validate1340;
+function validate1340(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -23971,11 +24591,11 @@ function validate1291(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1291.errors = vErrors;
+  validate1340.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestions = validate1440;
-function validate1441(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestions = validate1503;
+function validate1504(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -24190,21 +24810,319 @@ function validate1441(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1441.errors = vErrors;
+  validate1504.errors = vErrors;
   return errors === 0;
 }
-function validate1440(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1503(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1441(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1441.errors : append(vErrors, validate1441.errors);
+  if (!validate1504(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1504.errors : append(vErrors, validate1504.errors);
     errors = vErrors.length;
   }
-  validate1440.errors = vErrors;
+  validate1503.errors = vErrors;
   return errors === 0;
 }
-var checkWords = validate1443;
-function validate1443(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkTransaction = validate1506;
+var schema221 = { "type": "object", "additionalProperties": false, "required": ["action", "objectId", "revision"], "properties": { "action": { "type": "string", "enum": ["put", "delete", "undo"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "type": "integer", "minimum": 0, "maximum": 9007199254740991 }, "plan": { "$ref": "#/$defs/Plan" } } };
+function validate99(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.action === undefined || !func3.call(data, "action")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "action" }, message: "must have required property '" + "action" + "'" });
+    }
+    if (data.objectId === undefined || !func3.call(data, "objectId")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" });
+    }
+    if (data.revision === undefined || !func3.call(data, "revision")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "revision" }, message: "must have required property '" + "revision" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "action" || key0 === "objectId" || key0 === "revision" || key0 === "plan")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["action", "objectId", "revision", "plan"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.action !== undefined && func3.call(data, "action")) {
+      let data0 = data.action;
+      if (typeof data0 !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/action", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+      if (!(data0 === "put" || data0 === "delete" || data0 === "undo")) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/action", keyword: "enum", params: { allowedValues: schema221.properties.action.enum }, message: "must be equal to one of the allowed values" });
+      }
+    }
+    if (data.objectId !== undefined && func3.call(data, "objectId")) {
+      let data1 = data.objectId;
+      if (typeof data1 === "string") {
+        if (data1.length > 128 && func0(data1) > 128) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "maxLength", params: { limit: 128 }, message: "must NOT have more than 128 characters" });
+        }
+        if (data1.length < 2 && func0(data1) < 1) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+        }
+        if (!pattern0.test(data1)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "pattern", params: { pattern: "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" }, message: 'must match pattern "' + "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.revision !== undefined && func3.call(data, "revision")) {
+      let data2 = data.revision;
+      if (!(typeof data2 == "number" && (!(data2 % 1) && !isNaN(data2)) && isFinite(data2))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data2 == "number" && isFinite(data2)) {
+        if (data2 > 9007199254740991 || isNaN(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "maximum", params: { comparison: "<=", limit: 9007199254740991 }, message: "must be <= 9007199254740991" });
+        }
+        if (data2 < 0 || isNaN(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+    }
+    if (data.plan !== undefined && func3.call(data, "plan")) {
+      if (!validate80(data.plan, { instancePath: instancePath + "/plan", parentData: data, parentDataProperty: "plan", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate80.errors : append(vErrors, validate80.errors);
+        errors = vErrors.length;
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate99.errors = vErrors;
+  return errors === 0;
+}
+function validate1507(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.writes === undefined || !func3.call(data, "writes")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "writes" }, message: "must have required property '" + "writes" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "writes" || key0 === "updatesBenchmark")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["writes", "updatesBenchmark"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.writes !== undefined && func3.call(data, "writes")) {
+      let data0 = data.writes;
+      const _errs4 = errors;
+      let valid1 = true;
+      const _errs5 = errors;
+      if (Array.isArray(data0)) {
+        if (data0.length < 51) {
+          errors = (vErrors ??= []).push({});
+        }
+      }
+      var _valid0 = _errs5 === errors;
+      errors = _errs4;
+      if (vErrors !== null) {
+        if (_errs4) {
+          vErrors.length = _errs4;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs6 = errors;
+        if (Array.isArray(data0)) {
+          const len0 = data0.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            if (!validate99(data0[i0], { instancePath: instancePath + "/writes/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate99.errors : append(vErrors, validate99.errors);
+              errors = vErrors.length;
+            }
+          }
+        }
+        var _valid0 = _errs6 === errors;
+        valid1 = _valid0;
+      }
+      if (!valid1) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/writes", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+      }
+      if (Array.isArray(data0)) {
+        if (data0.length > 50) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/writes", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" });
+        }
+        if (data0.length < 1) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/writes", keyword: "minItems", params: { limit: 1 }, message: "must NOT have fewer than 1 items" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/writes", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+    if (data.updatesBenchmark !== undefined && func3.call(data, "updatesBenchmark")) {
+      if (typeof data.updatesBenchmark !== "boolean") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/updatesBenchmark", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate1507.errors = vErrors;
+  return errors === 0;
+}
+function validate1506(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1507(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1507.errors : append(vErrors, validate1507.errors);
+    errors = vErrors.length;
+  }
+  validate1506.errors = vErrors;
+  return errors === 0;
+}
+var checkTransactionResult = validate1510;
+var schema229 = { "type": "object", "additionalProperties": false, "required": ["objectId", "outcome", "revision"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "outcome": { "type": "string", "enum": ["created", "replaced", "deleted", "unchanged"] }, "revision": { "type": "integer", "minimum": 0 } } };
+function validate109(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.objectId === undefined || !func3.call(data, "objectId")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "objectId" }, message: "must have required property '" + "objectId" + "'" });
+    }
+    if (data.outcome === undefined || !func3.call(data, "outcome")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "outcome" }, message: "must have required property '" + "outcome" + "'" });
+    }
+    if (data.revision === undefined || !func3.call(data, "revision")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "revision" }, message: "must have required property '" + "revision" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "objectId" || key0 === "outcome" || key0 === "revision")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "outcome", "revision"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.objectId !== undefined && func3.call(data, "objectId")) {
+      let data0 = data.objectId;
+      if (typeof data0 === "string") {
+        if (data0.length > 128 && func0(data0) > 128) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "maxLength", params: { limit: 128 }, message: "must NOT have more than 128 characters" });
+        }
+        if (data0.length < 2 && func0(data0) < 1) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+        }
+        if (!pattern0.test(data0)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "pattern", params: { pattern: "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" }, message: 'must match pattern "' + "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/objectId", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.outcome !== undefined && func3.call(data, "outcome")) {
+      let data1 = data.outcome;
+      if (typeof data1 !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+      if (!(data1 === "created" || data1 === "replaced" || data1 === "deleted" || data1 === "unchanged")) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/outcome", keyword: "enum", params: { allowedValues: schema229.properties.outcome.enum }, message: "must be equal to one of the allowed values" });
+      }
+    }
+    if (data.revision !== undefined && func3.call(data, "revision")) {
+      let data2 = data.revision;
+      if (!(typeof data2 == "number" && (!(data2 % 1) && !isNaN(data2)) && isFinite(data2))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data2 == "number" && isFinite(data2)) {
+        if (data2 < 0 || isNaN(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/revision", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+        }
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate109.errors = vErrors;
+  return errors === 0;
+}
+function validate1511(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.changeSet === undefined || !func3.call(data, "changeSet")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "changeSet" }, message: "must have required property '" + "changeSet" + "'" });
+    }
+    if (data.items === undefined || !func3.call(data, "items")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "items" }, message: "must have required property '" + "items" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "changeSet" || key0 === "items")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["changeSet", "items"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.changeSet !== undefined && func3.call(data, "changeSet")) {
+      let data0 = data.changeSet;
+      if (typeof data0 === "string") {
+        if (!pattern3.test(data0)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/changeSet", keyword: "pattern", params: { pattern: "^[A-Za-z0-9._:~-]{1,128}$" }, message: 'must match pattern "' + "^[A-Za-z0-9._:~-]{1,128}$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/changeSet", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.items !== undefined && func3.call(data, "items")) {
+      let data1 = data.items;
+      const _errs7 = errors;
+      let valid2 = true;
+      const _errs8 = errors;
+      if (Array.isArray(data1)) {
+        if (data1.length < 51) {
+          errors = (vErrors ??= []).push({});
+        }
+      }
+      var _valid0 = _errs8 === errors;
+      errors = _errs7;
+      if (vErrors !== null) {
+        if (_errs7) {
+          vErrors.length = _errs7;
+        } else {
+          vErrors = null;
+        }
+      }
+      if (!_valid0) {
+        const _errs9 = errors;
+        if (Array.isArray(data1)) {
+          const len0 = data1.length;
+          for (let i0 = 0;i0 < len0; i0++) {
+            if (!validate109(data1[i0], { instancePath: instancePath + "/items/" + i0, parentData: data1, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate109.errors : append(vErrors, validate109.errors);
+              errors = vErrors.length;
+            }
+          }
+        }
+        var _valid0 = _errs9 === errors;
+        valid2 = _valid0;
+      }
+      if (!valid2) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+      }
+      if (Array.isArray(data1)) {
+        if (data1.length > 50) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "maxItems", params: { limit: 50 }, message: "must NOT have more than 50 items" });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/items", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate1511.errors = vErrors;
+  return errors === 0;
+}
+function validate1510(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1511(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1511.errors : append(vErrors, validate1511.errors);
+    errors = vErrors.length;
+  }
+  validate1510.errors = vErrors;
+  return errors === 0;
+}
+var checkWords = validate1514;
+function validate1514(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -24214,33 +25132,35 @@ function validate1443(data, { instancePath = "", parentData, parentDataProperty,
     if (data.length < 2 && func0(data) < 1) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
     }
-    if (!pattern5.test(data)) {
+    if (!pattern7.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1443.errors = vErrors;
+  validate1514.errors = vErrors;
   return errors === 0;
 }
-var checkWorkQueue = validate1444;
-function validate1444(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkWorkQueue = validate1515;
+function validate1515(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "search" || data === "history")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema716.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema766.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1444.errors = vErrors;
+  validate1515.errors = vErrors;
   return errors === 0;
 }
-var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{5}[A-Z]{2}[0-9]{7}$": "must be a HIOS plan ID of 14 characters", "^[1-9][0-9]*$": "must be an RxCUI, which is a number without leading zeros", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^(AUTO|auto|[012])$": "must be AUTO, 0, 1, or 2", "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": "must have the form attributes.NAME", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
+var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", "^[A-Za-z0-9._:~-]{1,128}$": "must be 1 to 128 letters, digits or . _ : ~ -", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{5}[A-Z]{2}[0-9]{7}$": "must be a HIOS plan ID of 14 characters", "^[1-9][0-9]*$": "must be an RxCUI, which is a number without leading zeros", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^(AUTO|auto|[012])$": "must be AUTO, 0, 1, or 2", "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": "must have the form attributes.NAME", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
 var checkAge2 = /* @__PURE__ */ listFaults(checkAge, patternWords);
 var checkAmount2 = /* @__PURE__ */ listFaults(checkAmount, patternWords);
 var checkCacheControl2 = /* @__PURE__ */ listFaults(checkCacheControl, patternWords);
 var checkCacheStatus2 = /* @__PURE__ */ listFaults(checkCacheStatus, patternWords);
+var checkChangeSetId2 = /* @__PURE__ */ listFaults(checkChangeSetId, patternWords);
+var checkChangeSets2 = /* @__PURE__ */ listFaults(checkChangeSets, patternWords);
 var checkChanges2 = /* @__PURE__ */ listFaults(checkChanges, patternWords);
 var checkChangesLimit2 = /* @__PURE__ */ listFaults(checkChangesLimit, patternWords);
 var checkCounty2 = /* @__PURE__ */ listFaults(checkCounty, patternWords);
@@ -24260,6 +25180,7 @@ var checkFindPlacesQueryLimit2 = /* @__PURE__ */ listFaults(checkFindPlacesQuery
 var checkFindings2 = /* @__PURE__ */ listFaults(checkFindings, patternWords);
 var checkGetDrugNames200ContentEncoding2 = /* @__PURE__ */ listFaults(checkGetDrugNames200ContentEncoding, patternWords);
 var checkGetDrugNamesHeaderAcceptEncoding2 = /* @__PURE__ */ listFaults(checkGetDrugNamesHeaderAcceptEncoding, patternWords);
+var checkGetManifestQueryLimit2 = /* @__PURE__ */ listFaults(checkGetManifestQueryLimit, patternWords);
 var checkGetMarketPathPlanYear2 = /* @__PURE__ */ listFaults(checkGetMarketPathPlanYear, patternWords);
 var checkGetPlanQueryAsOf2 = /* @__PURE__ */ listFaults(checkGetPlanQueryAsOf, patternWords);
 var checkGroupQuote2 = /* @__PURE__ */ listFaults(checkGroupQuote, patternWords);
@@ -24292,6 +25213,7 @@ var checkListPositionsQueryMarket2 = /* @__PURE__ */ listFaults(checkListPositio
 var checkListPositionsQueryQuarter2 = /* @__PURE__ */ listFaults(checkListPositionsQueryQuarter, patternWords);
 var checkListPositionsQueryWhatIfPercent2 = /* @__PURE__ */ listFaults(checkListPositionsQueryWhatIfPercent, patternWords);
 var checkLocation2 = /* @__PURE__ */ listFaults(checkLocation, patternWords);
+var checkManifest2 = /* @__PURE__ */ listFaults(checkManifest, patternWords);
 var checkMarketDeclaration2 = /* @__PURE__ */ listFaults(checkMarketDeclaration, patternWords);
 var checkMarketPositions2 = /* @__PURE__ */ listFaults(checkMarketPositions, patternWords);
 var checkMergePatch2 = /* @__PURE__ */ listFaults(checkMergePatch, patternWords);
@@ -24306,6 +25228,7 @@ var checkPlan2 = /* @__PURE__ */ listFaults(checkPlan, patternWords);
 var checkPlanMerge2 = /* @__PURE__ */ listFaults(checkPlanMerge, patternWords);
 var checkPlanObject2 = /* @__PURE__ */ listFaults(checkPlanObject, patternWords);
 var checkPlanPage2 = /* @__PURE__ */ listFaults(checkPlanPage, patternWords);
+var checkPlanRevisionPage2 = /* @__PURE__ */ listFaults(checkPlanRevisionPage, patternWords);
 var checkPosition2 = /* @__PURE__ */ listFaults(checkPosition, patternWords);
 var checkPrefer2 = /* @__PURE__ */ listFaults(checkPrefer, patternWords);
 var checkProblem2 = /* @__PURE__ */ listFaults(checkProblem, patternWords);
@@ -24317,6 +25240,7 @@ var checkRedriveCount2 = /* @__PURE__ */ listFaults(checkRedriveCount, patternWo
 var checkRetryAfter2 = /* @__PURE__ */ listFaults(checkRetryAfter, patternWords);
 var checkRevision2 = /* @__PURE__ */ listFaults(checkRevision, patternWords);
 var checkRevisionNumber2 = /* @__PURE__ */ listFaults(checkRevisionNumber, patternWords);
+var checkRevisionOperation2 = /* @__PURE__ */ listFaults(checkRevisionOperation, patternWords);
 var checkRevisionPage2 = /* @__PURE__ */ listFaults(checkRevisionPage, patternWords);
 var checkSearchRequest2 = /* @__PURE__ */ listFaults(checkSearchRequest, patternWords);
 var checkSearchResult2 = /* @__PURE__ */ listFaults(checkSearchResult, patternWords);
@@ -24324,6 +25248,8 @@ var checkState2 = /* @__PURE__ */ listFaults(checkState, patternWords);
 var checkSuggestQueryInclude2 = /* @__PURE__ */ listFaults(checkSuggestQueryInclude, patternWords);
 var checkSuggestQueryLimit2 = /* @__PURE__ */ listFaults(checkSuggestQueryLimit, patternWords);
 var checkSuggestions2 = /* @__PURE__ */ listFaults(checkSuggestions, patternWords);
+var checkTransaction2 = /* @__PURE__ */ listFaults(checkTransaction, patternWords);
+var checkTransactionResult2 = /* @__PURE__ */ listFaults(checkTransactionResult, patternWords);
 var checkWords2 = /* @__PURE__ */ listFaults(checkWords, patternWords);
 var checkWorkQueue2 = /* @__PURE__ */ listFaults(checkWorkQueue, patternWords);
 export {
@@ -24331,6 +25257,8 @@ export {
   checkAmount2 as checkAmount,
   checkCacheControl2 as checkCacheControl,
   checkCacheStatus2 as checkCacheStatus,
+  checkChangeSetId2 as checkChangeSetId,
+  checkChangeSets2 as checkChangeSets,
   checkChanges2 as checkChanges,
   checkChangesLimit2 as checkChangesLimit,
   checkCounty2 as checkCounty,
@@ -24350,6 +25278,7 @@ export {
   checkFindings2 as checkFindings,
   checkGetDrugNames200ContentEncoding2 as checkGetDrugNames200ContentEncoding,
   checkGetDrugNamesHeaderAcceptEncoding2 as checkGetDrugNamesHeaderAcceptEncoding,
+  checkGetManifestQueryLimit2 as checkGetManifestQueryLimit,
   checkGetMarketPathPlanYear2 as checkGetMarketPathPlanYear,
   checkGetPlanQueryAsOf2 as checkGetPlanQueryAsOf,
   checkGroupQuote2 as checkGroupQuote,
@@ -24382,6 +25311,7 @@ export {
   checkListPositionsQueryQuarter2 as checkListPositionsQueryQuarter,
   checkListPositionsQueryWhatIfPercent2 as checkListPositionsQueryWhatIfPercent,
   checkLocation2 as checkLocation,
+  checkManifest2 as checkManifest,
   checkMarketDeclaration2 as checkMarketDeclaration,
   checkMarketPositions2 as checkMarketPositions,
   checkMergePatch2 as checkMergePatch,
@@ -24396,6 +25326,7 @@ export {
   checkPlanMerge2 as checkPlanMerge,
   checkPlanObject2 as checkPlanObject,
   checkPlanPage2 as checkPlanPage,
+  checkPlanRevisionPage2 as checkPlanRevisionPage,
   checkPosition2 as checkPosition,
   checkPrefer2 as checkPrefer,
   checkProblem2 as checkProblem,
@@ -24407,6 +25338,7 @@ export {
   checkRetryAfter2 as checkRetryAfter,
   checkRevision2 as checkRevision,
   checkRevisionNumber2 as checkRevisionNumber,
+  checkRevisionOperation2 as checkRevisionOperation,
   checkRevisionPage2 as checkRevisionPage,
   checkSearchRequest2 as checkSearchRequest,
   checkSearchResult2 as checkSearchResult,
@@ -24414,6 +25346,8 @@ export {
   checkSuggestQueryInclude2 as checkSuggestQueryInclude,
   checkSuggestQueryLimit2 as checkSuggestQueryLimit,
   checkSuggestions2 as checkSuggestions,
+  checkTransaction2 as checkTransaction,
+  checkTransactionResult2 as checkTransactionResult,
   checkWords2 as checkWords,
   checkWorkQueue2 as checkWorkQueue
 };
