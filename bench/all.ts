@@ -9,8 +9,8 @@ import { finderBench } from './finder.ts';
 import { publishBench } from './publish.ts';
 import { quotesBench } from './quotes.ts';
 import { stallsBench } from './stalls.ts';
-import { writesBench } from './writes.ts';
 import { wordsBench } from './words.ts';
+import { writesBench } from './writes.ts';
 
 /** All benchmarks, in the order in which they run. */
 export const benches: readonly (Bench | LoneBench)[] = [

@@ -58,9 +58,7 @@ export const renewals = defineCommand(
       if (response.status === 422) return { refusal };
       throw new ExplainedError(`The clients were not quoted: ${refusal}`);
     });
-    const today = findToday();
-    await write(toRenewalSheets(result, today), quoter.origin, signal);
-    await write(toRenewalSheets(result), signal);
+    await write(toRenewalSheets(result), quoter.origin, signal);
 
     const problems = listProblems(result);
     printLines([...shorten(problems), ...shorten(listNotes(result)), ...listWarnings(result)]);
