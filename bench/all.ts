@@ -15,13 +15,13 @@ import { writesBench } from './writes.ts';
 /** All benchmarks, in the order in which they run. */
 export const benches: readonly (Bench | LoneBench)[] = [
   cachedBench,
-  writesBench,
   dayBench,
   quotesBench,
   finderBench,
   bookBench,
   drugsBench,
   stallsBench,
+  writesBench,
   wordsBench,
   countryBench,
   fetchBench,

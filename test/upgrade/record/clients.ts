@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { installPrograms } from '../../../local/install.ts';
+import { installPrograms } from '../../../local/programs.ts';
 import { readRecorded, renewalDay, writeFiles, writeRecorded } from '../../published/recorded.ts';
 import { startChromium } from '../../support/chromium.ts';
 import { startStaticHost } from '../../support/static-host.ts';
