@@ -3,6 +3,8 @@
  * Elasticsearch whether the role allows them.
  */
 export const actions = {
+  // Only `erase`, whose credentials must also be able to delete revisions.
+  bulk: ['indices:data/write/bulk'],
   clearScroll: ['indices:data/read/scroll/clear'],
   closePointInTime: ['indices:data/read/close_point_in_time'],
   'cluster.getSettings': ['cluster:monitor/settings', 'cluster:monitor/state'],
