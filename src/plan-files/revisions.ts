@@ -1,6 +1,7 @@
 import { ExplainedError } from '../lib/explained-error.ts';
 import type { Plan } from '../plan/types.ts';
 import type { components } from '../routes/generated/types.ts';
+import { withoutUndo } from './change-sets/names.ts';
 
 type Schemas = components['schemas'];
 
@@ -21,8 +22,9 @@ export type RevisionSummary = Schemas['RevisionSummary'];
 /** The `Change-Reason` of an import from CMS files. Later imports recognize it in the history, so it must not change. */
 export const cmsReason = 'Imported from the CMS Public Use Files';
 
+/** The undo of such an import counts, too: it brings back the values of earlier files, and is nobody's edit. */
 export const isCmsImport = ({ statedByClient }: RevisionSummary): boolean =>
-  statedByClient?.reason === cmsReason;
+  withoutUndo(statedByClient?.reason ?? '') === cmsReason;
 
 export const toPlanPath = (objectId: string): string => `/v1/plans/${encodeURIComponent(objectId)}`;
 

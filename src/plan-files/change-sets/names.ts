@@ -1,0 +1,22 @@
+/** The IDs and names of change sets. */
+
+/** Short enough to type. Pages that are served without TLS also lack `randomUUID`. */
+export const newId = (): string =>
+  Array.from(crypto.getRandomValues(new Uint8Array(8)), (byte) => byte.toString(16).padStart(2, '0')).join(
+    '',
+  );
+
+const maxLength = 500;
+
+/** Returns the headers that put a write into a change set. */
+export function toChangeHeaders(changeSet: string, name: string): Record<string, string> {
+  const reason = [...name.replaceAll(/[\p{Cc}\p{Cs}]/gu, ' ')].slice(0, maxLength).join('');
+  return { 'change-set': changeSet, 'change-reason': encodeURIComponent(reason) };
+}
+
+/** Returns the name of the change that began a series of undos. */
+export const withoutUndo = (name: string): string => name.replace(/^(Undo|Redo): /, '');
+
+export function nameUndo(name = 'A change without a name'): string {
+  return `${name.startsWith('Undo: ') ? 'Redo' : 'Undo'}: ${withoutUndo(name)}`;
+}
