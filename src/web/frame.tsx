@@ -2,6 +2,8 @@
 
 import { findToday, toLongDay } from '../lib/days.ts';
 import { hasPlace, keepLanguage, type Query } from './address/query.ts';
+import { useLoaded } from './api.ts';
+import { readClaims } from './claims.ts';
 import { DataSource } from './data-source.tsx';
 import { listOtherLanguages, say, t } from './messages/language.ts';
 import { toHref } from './navigation/location.ts';
@@ -10,6 +12,7 @@ import { site, siteName } from './site.ts';
 import { toPhoneHref } from './ui/exchange.ts';
 import { Contact, HelpLink } from './ui/help.tsx';
 import { Icon } from './ui/icon.tsx';
+import { loadScript } from './ui/on-demand.tsx';
 import { findSection, listMenu, maySee } from './views.ts';
 
 interface Frame {
@@ -21,6 +24,7 @@ interface Frame {
 }
 
 export function Header({ query, isShopping, onSignIn }: Frame) {
+  const token = readToken();
   return (
     <header>
       <p class="paper" translate={false}>
@@ -45,6 +49,7 @@ export function Header({ query, isShopping, onSignIn }: Frame) {
             </a>
           )}
         </div>
+        {token !== null && <SignedInMenu query={query} token={token} />}
         {isShopping &&
           listOtherLanguages().map(([lang, { name }]) => (
             <a key={lang} href={toHref({ lang })} lang={lang} translate={false}>
@@ -55,7 +60,7 @@ export function Header({ query, isShopping, onSignIn }: Frame) {
           <NewQuote query={query} class={isShopping ? 'wide' : ''} />
         )}
         {isShopping && site.phone === undefined && <HelpLink />}
-        {(readToken() !== null || (isPublished && !isShopping)) && <ToolsMenu query={query} />}
+        {isPublished && !isShopping && <ToolsMenu query={query} />}
         <SignInButton class="wide" onClick={onSignIn} />
       </nav>
     </header>
@@ -76,29 +81,34 @@ const listAllowed = (query: Query) =>
 const listProfessional = (query: Query) =>
   listAllowed(query).flatMap((view) => (view.audience === 'professionals' ? view : []));
 
+/** The menu of a published site's views for professionals. */
 function ToolsMenu({ query }: Pick<Frame, 'query'>) {
   const section = findSection(query);
   return (
     <div class="tools-menu" lang="en">
-      {(isPublished ? listProfessional(query) : listAllowed(query)).map(({ name, label = '', scope, to }) => {
-        // A phone has room for the first word.
-        const [first, ...rest] = label.split(/(?= )/);
-        return (
-          (scope === undefined || mayHave(scope)) && (
-            <a key={name} href={toHref({}, to)} aria-current={name === section ? 'page' : undefined}>
-              {first}
-              <span class="wide">{rest.join('')}</span>
-            </a>
-          )
-        );
-      })}
-      {!isPublished && (
-        <button class="chip" type="button" onClick={signOut}>
-          Sign out
-        </button>
-      )}
+      {listProfessional(query).map(({ name, label, to }) => (
+        <a key={name} href={toHref({}, to)} aria-current={name === section ? 'page' : undefined}>
+          {label}
+        </a>
+      ))}
     </div>
   );
+}
+
+function SignedInMenu({ query, token }: Pick<Frame, 'query'> & { readonly token: string }) {
+  const script = useLoaded(() => loadScript(() => import('./admin/console/menu.tsx')), '');
+  if (script.value === undefined)
+    return script.error === undefined ? null : <p role="alert">{script.error}</p>;
+  const section = findSection(query);
+  const entries = listAllowed(query)
+    .filter(({ scope }) => scope === undefined || mayHave(scope))
+    .map(({ name, label = '', to, audience }) => ({
+      label,
+      href: toHref({}, to),
+      isCurrent: name === section,
+      isForStaff: audience === 'staff',
+    }));
+  return <script.value.StaffMenu entries={entries} user={readClaims(token)} onSignOut={signOut} />;
 }
 
 /** Has what shoppers do not need, so that the top of a phone is theirs. */

@@ -29,7 +29,7 @@ export type View = {
   | { readonly audience: 'professionals'; readonly label: PlainText }
 );
 
-/** In the order of the menus. */
+/** In the order of the menus. For those who are signed in, the views that are not for staff are under Quotes. */
 export const views = {
   finder: { script: 'main', audience: 'shoppers', label: 'Find plans', open: keepHousehold },
   plan: { script: 'details', audience: 'shoppers' },
@@ -39,7 +39,7 @@ export const views = {
   search: {
     script: 'tools',
     audience: 'staff',
-    label: 'Search all plans',
+    label: 'Plans',
     open: () => toQuery({ list: 'all' }),
   },
   sheet: { script: 'tools', audience: 'staff' },

@@ -5,7 +5,7 @@ import { openTables } from '../../src/sheets/table.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { expectGoodView } from '../support/good-view.ts';
 import { api, instance, token } from '../support/planbase.ts';
-import { signIn } from './page.ts';
+import { openFromQuotes, signIn } from './page.ts';
 
 setDefaultTimeout(90_000);
 
@@ -29,7 +29,7 @@ beforeAll(async () => {
 const press = (name: string) => page.getByRole('button', { name }).click();
 
 test('a broker turns a census into a workbook in six steps, and no name or date of birth is sent', async () => {
-  await page.getByRole('link', { name: 'Employers' }).click();
+  await openFromQuotes(page, 'Employers');
   await page.getByLabel('Choose a census').setInputFiles('examples/census.csv');
   await page.getByLabel('Effective date').fill('2027-07-01');
   await page.getByLabel('Employer’s ZIP code').fill('77002');
@@ -79,7 +79,7 @@ test('a book is renewed although the server is busy at first, and no name is sen
     (route) => route.fulfill({ status: 429, headers: { 'retry-after': '1' } }),
     { times: 1 },
   );
-  await page.getByRole('link', { name: 'Clients' }).click();
+  await openFromQuotes(page, 'Clients');
   await page.getByLabel('Renew for the year').fill('2027');
   await press('Use an example');
   await page.getByRole('link', { name: 'Next client' }).waitFor();

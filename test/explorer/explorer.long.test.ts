@@ -2,7 +2,7 @@ import { afterAll, expect, setDefaultTimeout, test } from 'bun:test';
 import { expectGoodView } from '../support/good-view.ts';
 import { api } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
-import { openExamples, signIn, tabTo } from './page.ts';
+import { openExamples, signIn, signOut, tabTo } from './page.ts';
 
 setDefaultTimeout(60_000);
 
@@ -166,7 +166,7 @@ test('turns pages forward and back', async () => {
 });
 
 test('signs out, and has sent requests only to the API and the issuer', async () => {
-  await page.getByRole('button', { name: 'Sign out' }).click();
+  await signOut(page);
   await page.getByRole('button', { name: 'Sign in' }).waitFor();
   expect(await page.evaluate('sessionStorage.length')).toBe(0);
   const origins = new Set(browser.requests.map((request) => new URL(request.url()).origin));

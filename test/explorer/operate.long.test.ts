@@ -4,7 +4,7 @@ import { storeDeadLetter } from '../../src/store/dead-letters.ts';
 import { expectGoodView } from '../support/good-view.ts';
 import { api } from '../support/planbase.ts';
 import { openInstanceStore } from '../support/store.ts';
-import { openExamples, signIn } from './page.ts';
+import { openExamples, signIn, signOut } from './page.ts';
 
 setDefaultTimeout(60_000);
 
@@ -27,7 +27,7 @@ test('redrives a dead letter, and shows the way of a write', async () => {
   await page.goto(`${api}/explore?view=follow`);
   await signIn(page, org);
   await page.getByRole('alert').getByText('plans:admin').first().waitFor();
-  await page.getByRole('button', { name: 'Sign out' }).click();
+  await signOut(page);
   await signIn(page, org, true);
   await page.getByRole('link', { name: 'Operations' }).click();
   const item = page.getByRole('listitem').filter({ hasText: 'for this test' });

@@ -40,7 +40,18 @@ export async function signIn(page: Page, org: string, isOperator = false): Promi
   await page.getByRole('textbox', { name: 'Organization' }).fill(org);
   await page.getByLabel('Operator').setChecked(isOperator);
   await page.getByRole('button', { name: 'Sign in' }).click();
-  await page.getByRole('button', { name: 'Sign out' }).waitFor();
+  await page.getByText('Signed in as').waitFor();
+}
+
+export async function signOut(page: Page): Promise<void> {
+  await page.locator('summary', { hasText: 'Signed in as' }).click();
+  await page.getByRole('button', { name: 'Sign out' }).click();
+}
+
+/** Opens one of the views that the menu has under Quotes. */
+export async function openFromQuotes(page: Page, name: string): Promise<void> {
+  await page.getByRole('banner').getByText('Quotes', { exact: true }).click();
+  await page.getByRole('banner').getByRole('link', { name }).click();
 }
 
 /** Presses Tab until a control has the focus, and returns how often. */

@@ -5,7 +5,7 @@ import { openTables } from '../../src/sheets/table.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { expectGoodView } from '../support/good-view.ts';
 import { api, instance, token } from '../support/planbase.ts';
-import { signIn } from './page.ts';
+import { openFromQuotes, signIn } from './page.ts';
 
 setDefaultTimeout(90_000);
 
@@ -43,7 +43,7 @@ const readTable = async () =>
   (await page.locator('tbody tr').allInnerTexts()).map((text) => text.replaceAll(/\s+/g, ' ').trim());
 
 test("three steps show an insurer's silver ranks in each rating area, and save them", async () => {
-  await page.getByRole('link', { name: 'Market position' }).click();
+  await openFromQuotes(page, 'Market position');
   await page.getByLabel('Insurer').selectOption('Tin Windmill (fictional)');
   await page.getByRole('heading', { name: '1 silver plan from Tin Windmill' }).waitFor();
   const { Positions, Benchmarks, About } = await download();

@@ -100,11 +100,11 @@ test.each([
 test("a listed site can frame the shopper's views, and never those of somebody who is signed in", async () => {
   await page.evaluate((bearer) => sessionStorage.setItem('token', bearer), target.token);
   await page.reload();
-  await page.getByRole('button', { name: 'Sign out' }).waitFor();
+  await page.getByText('Signed in as').waitFor();
   await openIn(partner, `/explore#${household}`);
   await frame.locator('.offer h3 a').first().click();
   await frame.getByRole('heading', { name: 'What you pay for care' }).waitFor();
-  expect(await frame.getByText(/Sign (in|out)|Who changed what/).count()).toBe(0);
+  expect(await frame.getByText(/Sign (in|out)|Signed in|Who changed what/).count()).toBe(0);
   await openIn(partner, '/explore#view=files');
   await frame.getByRole('link', { name: 'Open this page in a new tab to sign in' }).waitFor();
 });

@@ -1,0 +1,57 @@
+/** The menu of those who are signed in to a server. It is a script of its own, which shoppers never load. */
+
+import { Dropdown } from './dropdown.tsx';
+import styles from './menu.css' with { type: 'text' };
+
+const sheet = new CSSStyleSheet();
+sheet.replaceSync(styles);
+document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
+
+interface Entry {
+  readonly label: string;
+  readonly href: string;
+  readonly isCurrent: boolean;
+  /** Whether it is one of the console's own views. The others are under Quotes. */
+  readonly isForStaff: boolean;
+}
+
+export function StaffMenu(props: {
+  readonly entries: readonly Entry[];
+  readonly user: { readonly sub?: string; readonly org?: string };
+  readonly onSignOut: () => void;
+}) {
+  const { entries, user } = props;
+  const quotes = entries.filter(({ isForStaff }) => !isForStaff);
+  return (
+    <>
+      <div class="staff-menu" lang="en">
+        {entries.filter(({ isForStaff }) => isForStaff).map(toLink)}
+        <Dropdown label="Quotes" class={quotes.some(({ isCurrent }) => isCurrent) ? 'current' : ''}>
+          {quotes.map(toLink)}
+        </Dropdown>
+      </div>
+      <div class="staff-menu account" lang="en">
+        <Dropdown
+          label={
+            <span translate={false}>
+              <span class="hide">Signed in as </span>
+              <span>{user.sub ?? 'Account'}</span> <small>{user.org}</small>
+            </span>
+          }
+        >
+          <button type="button" class="link" onClick={props.onSignOut}>
+            Sign out
+          </button>
+        </Dropdown>
+      </div>
+    </>
+  );
+}
+
+function toLink({ label, href, isCurrent }: Entry) {
+  return (
+    <a key={label} href={href} aria-current={isCurrent ? 'page' : undefined}>
+      {label}
+    </a>
+  );
+}
