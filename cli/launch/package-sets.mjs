@@ -9,7 +9,7 @@ export const sets = /** @type {const} */ (['clients', 'service', 'tools']);
 /** They need no servers, and run on any system. */
 export const clientCommands = ['quote', 'publish', 'update', 'fetch', 'census', 'renewals'];
 
-export const toolCommands = ['test', 'bench', 'load', 'chaos', 'watch', 'page', 'model'];
+export const toolCommands = ['test', 'bench', 'load', 'chaos', 'pact', 'watch', 'page', 'model'];
 
 /** Those of the runtime dependencies that no client command imports. */
 const servicePackages =

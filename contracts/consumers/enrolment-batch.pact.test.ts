@@ -14,7 +14,7 @@ describe('the enrolment batch', () => {
   test('creates a plan with an idempotency key', () =>
     pact
       .addInteraction()
-      .given('no plan exists', { objectId: plan.objectId })
+      .given('no plan exists')
       .uponReceiving('a create with an idempotency key')
       .withRequest('POST', '/v1/plans', (request) =>
         request

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'bun:test';
 import { MatchersV3 } from '@pact-foundation/pact';
 import { MemberPortal } from './member-portal.ts';
 import { anyEntityTag, anyToken, currentEntityTag, makePact } from './pact.ts';
-import { makePlan } from './plans.ts';
+import { makePlan, org } from './plans.ts';
 
 const { eachLike, integer, like } = MatchersV3;
 const plan = makePlan('pact-portal');
@@ -39,7 +39,7 @@ describe('the member portal', () => {
   test('handles a plan that does not exist', () =>
     pact
       .addInteraction()
-      .given('no plan exists', { objectId: 'pact-portal-missing' })
+      .given('no plan exists')
       .uponReceiving('a read of a plan that does not exist')
       .withRequest('GET', '/v1/plans/pact-portal-missing', (request) =>
         request.headers({ Authorization: anyToken }),
@@ -93,7 +93,7 @@ describe('the member portal', () => {
         response.jsonBody({
           items: eachLike({
             objectId: 'pact-portal',
-            _org: 'example.com',
+            _org: org,
             planType: 'inNetwork',
             creationDate: '12-12-2017',
             revision: integer(1),

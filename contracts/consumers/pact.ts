@@ -8,7 +8,7 @@ if (!folder)
 const dir = folder;
 
 /** A value from the provider state. The test of the consumer uses `example`. */
-export function fromState(name: string, example: string) {
+export function fromState(name: string, example: string | number) {
   return fromProviderState(`$\{${name}}`, example);
 }
 

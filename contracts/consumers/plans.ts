@@ -1,10 +1,13 @@
 import type { components } from '../../src/routes/generated/types.ts';
 
+/** The organization in which `./dev pact` verifies pacts. */
+export const org = 'pact.example';
+
 /** Makes a small plan with one service. All ids in it begin with `objectId`. */
 export function makePlan(objectId: string): components['schemas']['Plan'] {
   const shares = (part: string, deductible: number, copay: number) => ({
     deductible,
-    _org: 'example.com',
+    _org: org,
     copay,
     objectId: `${objectId}-${part}`,
     objectType: 'membercostshare' as const,
@@ -14,18 +17,18 @@ export function makePlan(objectId: string): components['schemas']['Plan'] {
     linkedPlanServices: [
       {
         linkedService: {
-          _org: 'example.com',
+          _org: org,
           objectId: `${objectId}-physical`,
           objectType: 'service',
           name: 'Yearly physical',
         },
         planserviceCostShares: shares('physical-shares', 10, 0),
-        _org: 'example.com',
+        _org: org,
         objectId: `${objectId}-services`,
         objectType: 'planservice',
       },
     ],
-    _org: 'example.com',
+    _org: org,
     objectId,
     objectType: 'plan',
     planType: 'inNetwork',
@@ -35,7 +38,7 @@ export function makePlan(objectId: string): components['schemas']['Plan'] {
 
 /** Makes a plan of Texas that covers primary care for a copay. */
 export function makePlanWithBenefits(objectId: string): components['schemas']['Plan'] {
-  const ids = { _org: 'example.com', objectId: `${objectId}-primary-care`, objectType: 'benefit' as const };
+  const ids = { _org: org, objectId: `${objectId}-primary-care`, objectType: 'benefit' as const };
   const benefit = { ...ids, code: 'primary-care', name: 'Primary care visit', covered: true, copay: 20 };
   return {
     ...makePlan(objectId),

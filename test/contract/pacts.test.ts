@@ -34,7 +34,7 @@ async function findings(contract: string): Promise<string[]> {
 describe('the pacts', () => {
   test('are up to date', () => {
     const run = Bun.spawnSync([process.execPath, 'test', './contracts/consumers'], {
-      env: { ...process.env, PACT_FOLDER: written },
+      env: { ...process.env, PACT_DO_NOT_TRACK: 'true', PACT_FOLDER: written },
     });
     expect(run.success, `${run.stderr}`).toBe(true);
     expect(readPacts(written), 'run `npm run pacts` and commit what it writes').toEqual(readPacts(committed));

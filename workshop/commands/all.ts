@@ -11,6 +11,7 @@ export const devCommands: Commands = {
     load: async () => (await import('./load.ts')).load,
     chaos: async () => (await import('./chaos.ts')).chaos,
   }),
+  pact: async () => (await import('./pact.ts')).pact,
   watch: async () => (await import('./watch.ts')).watch,
   page: async () => (await import('./page.ts')).page,
   model: async () => (await import('./model.ts')).model,

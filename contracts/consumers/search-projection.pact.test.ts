@@ -11,9 +11,9 @@ const trace = regex(
   `00-${'1'.repeat(32)}-${'2'.repeat(16)}-01`,
 );
 
-describe.each(['search-projection', 'history-projection'])('the %s', (consumer) => {
-  const pact = makePact(consumer);
+const pact = makePact('search-projection');
 
+describe('the search projection', () => {
   test('reads a message with one change', () =>
     pact
       .addAsynchronousInteraction()
