@@ -1202,6 +1202,10 @@ paths:
           in: query
           description: Only the writes of this change set.
           schema: { $ref: '#/components/schemas/ChangeSetId' }
+        - name: isSingle
+          in: query
+          description: Whether to list only the writes that belong to no change set.
+          schema: { type: boolean, default: false }
         - name: operation
           in: query
           description: Only this kind of write.

@@ -2,6 +2,7 @@
 export class Follower {
   /** Bodies by objectId, byte for byte as stored. */
   readonly plans = new Map<string, string>();
+  readonly #revisions = new Map<string, number>();
   readonly #url: string;
   readonly #token: string;
   /** Of an export that is not complete yet. */
@@ -19,17 +20,17 @@ export class Follower {
    */
   async begin(): Promise<void> {
     const from = this.#mark;
-    const path = '/v1/exports?hasMarks=true';
+    const path = '/v1/exports?hasMarks=true&hasRevisions=true';
     const response =
       from === undefined ? await this.#get(path) : await this.#get(`${path}&from=${from}`, 400);
     if (!response.ok) {
       this.#mark = undefined;
       return this.begin();
     }
-    if (from === undefined) this.plans.clear();
+    if (from === undefined) this.#keepOnly(new Set());
     for await (const line of readLines(response)) {
-      const { objectId, token, complete, problem } = JSON.parse(line) as ExportLine;
-      if (objectId !== undefined) this.plans.set(objectId, line);
+      const { revision = 0, plan, token, complete, problem } = JSON.parse(line) as ExportLine;
+      if (plan !== undefined) this.#set(plan.objectId, revision, line.slice(line.indexOf('{', 1), -1));
       else this.#mark = token;
       if (problem !== undefined) throw new Error(`the export broke off: ${problem.title}`);
       if (complete) {
@@ -41,22 +42,22 @@ export class Follower {
     throw new Error('the export broke off');
   }
 
-  /** Applies all changes up to now. Starts over with an export when the feed no longer has its position (410). */
+  /** Applies all changes up to now. Compares with the manifest when the feed no longer has its position (410). */
   async catchUp(): Promise<void> {
     for (;;) {
       const response = await this.#get(this.#next, 410);
       if (response.status === 410) {
-        await this.begin();
+        await this.#reconcile();
         continue;
       }
       // Changes, by the contract.
-      const { items } = (await response.json()) as { items: { objectId: string; plan: unknown }[] };
-      for (const { objectId, plan } of items) {
+      const { items } = (await response.json()) as { items: (Entry & { plan: unknown })[] };
+      for (const { objectId, revision, plan } of items) {
         // Stored bodies are canonical JSON, which is what JSON.stringify makes of them.
-        if (plan === null) this.plans.delete(objectId);
-        else this.plans.set(objectId, JSON.stringify(plan));
+        if (plan === null) this.#delete(objectId);
+        else this.#set(objectId, revision, JSON.stringify(plan));
       }
-      const [, next = this.#next] = /<([^>]+)>; *rel="?next"?/.exec(response.headers.get('link') ?? '') ?? [];
+      const next = readNext(response) ?? this.#next;
       // A page may be empty where all changes belong to others: the end is where the next page is this one.
       const atEnd = items.length === 0 && readSince(next) === readSince(this.#next);
       this.#next = next;
@@ -64,11 +65,53 @@ export class Follower {
     }
   }
 
+  /** Fetches only the plans that differ from the manifest, and drops those that it lacks. */
+  async #reconcile(): Promise<void> {
+    const listed = new Set<string>();
+    let since: string | null | undefined;
+    for (let path: string | undefined = '/v1/manifest'; path !== undefined; ) {
+      const response = await this.#get(path, 404);
+      // Up to 1.0.0, the API has no manifest.
+      if (!response.ok) return this.begin();
+      since ??= response.headers.get('change-token');
+      for (const { objectId, revision } of ((await response.json()) as { items: Entry[] }).items) {
+        listed.add(objectId);
+        if (this.#revisions.get(objectId) !== revision) await this.#fetchPlan(objectId);
+      }
+      path = readNext(response);
+    }
+    this.#keepOnly(listed);
+    this.#next = `/v1/changes?since=${since}`;
+  }
+
+  async #fetchPlan(objectId: string): Promise<void> {
+    const response = await this.#get(`/v1/plans/${encodeURIComponent(objectId)}`, 404);
+    const revision = Number(response.headers.get('etag')?.replaceAll(/\D/g, ''));
+    if (response.ok) this.#set(objectId, revision, await response.text());
+    else this.#delete(objectId);
+  }
+
+  #set(objectId: string, revision: number, body: string): void {
+    this.plans.set(objectId, body);
+    this.#revisions.set(objectId, revision);
+  }
+
+  #delete(objectId: string): void {
+    this.plans.delete(objectId);
+    this.#revisions.delete(objectId);
+  }
+
+  #keepOnly(objectIds: ReadonlySet<string>): void {
+    for (const objectId of this.plans.keys()) if (!objectIds.has(objectId)) this.#delete(objectId);
+  }
+
   /** Throws for an error status, unless it is `expected`. */
   async #get(path: string, expected?: number): Promise<Response> {
     const headers = {
       authorization: `Bearer ${this.#token}`,
       accept: 'application/json, application/x-ndjson',
+      // A cached plan could be older than the manifest says.
+      'cache-control': 'no-cache',
     };
     const response = await fetch(new URL(path, this.#url), { headers });
     if (!response.ok && response.status !== expected) throw new Error(`${path} answered ${response.status}`);
@@ -76,9 +119,15 @@ export class Follower {
   }
 }
 
-/** A plan, or a mark, by the contract. */
+interface Entry {
+  readonly objectId: string;
+  readonly revision: number;
+}
+
+/** A plan with its revision, or a mark, by the contract. */
 interface ExportLine {
-  readonly objectId?: string;
+  readonly revision?: number;
+  readonly plan?: { readonly objectId: string };
   readonly token?: string;
   readonly complete?: true;
   readonly problem?: { readonly title: string };
@@ -93,6 +142,10 @@ async function* readLines(response: Response): AsyncGenerator<string, void, unde
     rest = lines.pop() ?? '';
     yield* lines;
   }
+}
+
+function readNext(response: Response): string | undefined {
+  return /<([^>]+)>; *rel="?next"?/.exec(response.headers.get('link') ?? '')?.[1];
 }
 
 function readSince(path: string): string | null {

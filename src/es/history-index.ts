@@ -146,6 +146,8 @@ export interface HistoryScope {
 export interface RevisionFilter extends HistoryScope {
   readonly plans?: readonly string[] | undefined;
   readonly changeSets?: readonly string[] | undefined;
+  /** Whether to leave out the revisions of all change sets. */
+  readonly isSingle?: boolean;
   readonly operation?: string | undefined;
   /** The earliest and the latest time, in milliseconds since 1970. */
   readonly sinceMs?: number | undefined;
@@ -154,12 +156,14 @@ export interface RevisionFilter extends HistoryScope {
 
 export const changeSetField = 'statedByClient.changeSet';
 
-export function toClauses({ org, from, plans, changeSets, operation, sinceMs, atMs }: RevisionFilter) {
+export function toClauses(filter: RevisionFilter) {
+  const { org, from, plans, changeSets, isSingle, operation, sinceMs, atMs } = filter;
   return [
     { range: { revision: { gte: from } } },
     ...(org === undefined ? [] : [{ term: { org } }]),
     ...(plans === undefined ? [] : [{ terms: { plan: [...plans] } }]),
     ...(changeSets === undefined ? [] : [{ terms: { [changeSetField]: [...changeSets] } }]),
+    ...(isSingle ? [{ bool: { must_not: { exists: { field: changeSetField } } } }] : []),
     ...(operation === undefined ? [] : [{ term: { operation } }]),
     ...(sinceMs === undefined ? [] : [{ range: { at: { gte: sinceMs } } }]),
     ...(atMs === undefined ? [] : [{ range: { at: { lte: atMs } } }]),

@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { Follower } from '../../docs/follower.ts';
 import { authorize, call } from '../support/planbase.ts';
 import { openOrg, put, remove } from '../support/transactions.ts';
 
@@ -40,6 +41,7 @@ test("lists the organization's change sets, newest first", async () => {
 test.each([
   ['', [first, unlabeled, first, second, first]],
   ['changeSet=spring', [first, second, first]],
+  ['isSingle=true', [unlabeled]],
   ['operation=delete', [first]],
   [`objectId=${second.objectId}&objectId=${unlabeled.objectId}`, [unlabeled, second]],
   ['to=0001-01-01T00:00:00.5Z', []],
@@ -78,4 +80,33 @@ test('the manifest lists a plan again that changes between its pages', async () 
   expect([last.items, last.cursor]).toEqual([[items[2], later.items[0]].map(toEntry), undefined]);
   const feed = await own.get(`/v1/changes?since=${page.headers.get('change-token')}`);
   expect(feed.items.map(toEntry)).toEqual(later.items.map(toEntry));
+});
+
+test('a follower that has lost its position fetches only the plans that differ', async () => {
+  const own = await openOrg();
+  const [same, changed, deleted, added] = Array.from({ length: 4 }, () => own.newPlan());
+  const { items } = await own.transact([same, changed, deleted].map((plan) => put(plan)));
+  const paths = [];
+  using proxy = Bun.serve({
+    hostname: '127.0.0.1',
+    port: 0,
+    async fetch({ url }) {
+      const { pathname, search } = new URL(url);
+      if (paths.push(pathname) === 2) return new Response(null, { status: 410 });
+      const response = await call('GET', pathname + search, { headers: own.authorized });
+      const headers = [...response.headers].filter(([name]) => /^(etag|link|change-token)$/.test(name));
+      return new Response(await response.text(), { status: response.status, headers });
+    },
+  });
+  const follower = new Follower(proxy.url.href, '');
+  await follower.begin();
+  const edited = { ...changed, planType: 'HMO' };
+  await own.transact([put(edited, items[1].revision), remove(items[2]), put(added)]);
+  await follower.catchUp();
+  expect([...follower.plans.values()].map((body) => JSON.parse(body))).toEqual([same, edited, added]);
+  expect(paths.filter((path) => path !== '/v1/changes')).toEqual([
+    '/v1/exports',
+    '/v1/manifest',
+    ...[changed, added].map(({ objectId }) => `/v1/plans/${objectId}`),
+  ]);
 });

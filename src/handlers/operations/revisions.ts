@@ -39,7 +39,7 @@ export const listRevisions: Handlers<Context>['listRevisions'] = async (request,
 /** `GET` and `HEAD /v1/revisions` */
 export const listAllRevisions: Handlers<Context>['listAllRevisions'] = async (request, context) => {
   const { query, headers } = request;
-  const { objectId, changeSet, operation } = query;
+  const { objectId, changeSet, isSingle, operation } = query;
   using _slot = acquireSlot(context, 'searches', request);
   // Whoever undoes a change set must not get only a part of it.
   const token =
@@ -48,6 +48,7 @@ export const listAllRevisions: Handlers<Context>['listAllRevisions'] = async (re
     ...(await openPeriod(context, request, token)),
     plans: objectId,
     changeSets: changeSet === undefined ? undefined : [changeSet],
+    isSingle,
     operation: operation === 'repair' ? 'touch' : operation,
   });
   const next = toNext('/v1/revisions', query, cursor);

@@ -222,6 +222,7 @@ export const listAllRevisionsInput = {
     { in: 'query', name: 'from', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkGetPlanQueryAsOf },
     { in: 'query', name: 'to', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkGetPlanQueryAsOf },
     { in: 'query', name: 'changeSet', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
+    { in: 'query', name: 'isSingle', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
     { in: 'query', name: 'operation', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkRevisionOperation },
     { in: 'query', name: 'objectId', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryObjectId },
     { in: 'query', name: 'limit', required: false, scalar: 'integer', list: false, fallback: 20, check: checks.checkLimit },

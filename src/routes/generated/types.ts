@@ -5956,6 +5956,8 @@ export interface operations {
                 to?: components["parameters"]["HistoryTo"];
                 /** @description Only the writes of this change set. */
                 changeSet?: components["schemas"]["ChangeSetId"];
+                /** @description Whether to list only the writes that belong to no change set. */
+                isSingle?: boolean;
                 /** @description Only this kind of write. */
                 operation?: components["schemas"]["RevisionOperation"];
                 /** @description Only the writes of these plans. Repeat the parameter for up to 20 plans. */
