@@ -1,6 +1,7 @@
 import { chooseInstance } from '../../local/instance.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { newId } from '../../src/plan-files/change-sets/names.ts';
 import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { readingOptions, toPaths, toReading } from '../import/reading.ts';
 import { runImport, waitOption } from '../import/run-import.ts';
@@ -17,7 +18,7 @@ export const importPlans = defineCommand(
       "declares to be the whole market for their state and year, and checks against CMS's landscape file if that is among them. It also reads insurers' drug lists (drugs.json) and RxTerms, which replace the earlier ones. " +
       'It ends when the plans are stored. Quotes include ' +
       'them right away; search follows, and on a terminal the command shows how far it is. ' +
-      'To resume after an interruption, run the same command again. Unreadable cells are listed in ' +
+      'An import is one change set, which undo reverses. To resume after an interruption, run the same command again. Unreadable cells are listed in ' +
       '<file>.unreadable.ndjson, and rejected lines with their errors in <file>.failed.ndjson.',
     operands: [
       ['<file|-> [file…]', 'A file with plans, tables that belong together, or - for standard input.'],
@@ -57,6 +58,7 @@ export const importPlans = defineCommand(
     const options = {
       instance,
       api: openApi(values, instance, env),
+      change: { id: newId() },
       ...toReading(values),
       signal: onInterrupt(),
       org: values.org,

@@ -1,6 +1,7 @@
 import { readReason } from '../../src/lib/describe-problem.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { fetchWithRetries } from '../../src/lib/fetch-with-retries.ts';
+import type { Send } from '../../src/plan-files/change-sets/history.ts';
 import { throwUnreachable } from '../../src/terminal/unreachable.ts';
 
 /** An API, and tokens for it. */
@@ -65,3 +66,8 @@ export function send(
     signal,
   });
 }
+
+export const toSend =
+  (api: Api, signal: AbortSignal): Send =>
+  (method, path, body, headers) =>
+    send(api, method, path, body, signal, headers);

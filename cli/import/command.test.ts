@@ -8,6 +8,7 @@ import { objectOwned, outdated } from '../../src/handlers/problems.ts';
 import { readLines } from '../../src/json/lines.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { makeVariants } from '../../src/plan/checks/variants.fixture.ts';
+import { newUndoId } from '../../src/plan-files/change-sets/names.ts';
 import { problem } from '../../src/routes/answer.ts';
 import { planNumber } from '../../test/support/plans.ts';
 import { importPlans } from '../commands/import.ts';
@@ -59,6 +60,8 @@ function write(line: number, bytes: Uint8Array | undefined, existing: string | n
 let maxLines = Number.POSITIVE_INFINITY;
 /** What somebody else does after the command has read the stored plans. */
 let beforeImport = () => {};
+let changeSets: readonly { readonly changeSet: string }[] = [];
+let lastChangeSet = '';
 /** Of an operator, who may import plans for other organisations. */
 const claims = JSON.stringify({ org: 'example.com', sub: 'me', scope: 'plans:admin' });
 const bearer = `.${Buffer.from(claims).toString('base64url')}.`;
@@ -71,8 +74,10 @@ const api = Bun.serve({
       const lines = stored().map(({ revision, body }) => `{"revision":${revision},"plan":${body}}\n`);
       return new Response(`${lines.join('')}{"token":"1.1","complete":true}\n`);
     }
+    if (pathname === '/v1/change-sets') return Response.json({ items: changeSets });
     // Like a version without market declarations.
-    if (pathname.startsWith('/v1/markets/')) return Response.json({}, { status: 404 });
+    if (pathname.startsWith('/v1/markets/') || pathname === '/v1/manifest')
+      return Response.json({}, { status: 404 });
     const [, current] = /^\/v1\/plans\/([^/]+)$/.exec(pathname) ?? [];
     if (current !== undefined) {
       const found = stored().find(({ plan }) => plan === decodeURIComponent(current));
@@ -93,6 +98,7 @@ const api = Bun.serve({
       );
     }
     const lines = readLines(new Blob([await request.arrayBuffer()]).stream().getReader(), 100_000);
+    lastChangeSet = request.headers.get('change-set') ?? '';
     beforeImport();
     const answers = await Array.fromAsync(lines, ({ number, bytes }) =>
       number > maxLines ? { line: number, status: 401 } : write(number, bytes, searchParams.get('existing')),
@@ -111,6 +117,7 @@ beforeEach(() => {
   history.clear();
   beforeImport = () => {};
   actor = 'me';
+  changeSets = [];
   maxLines = Number.POSITIVE_INFINITY;
 });
 
@@ -542,6 +549,15 @@ test('an interrupted import starts again if the store was emptied', async () => 
   history.clear();
   maxLines = Number.POSITIVE_INFINITY;
   expect([(await run()).code, stored().length]).toEqual([0, 2]);
+});
+
+test('an interrupted import starts again if it was undone', async () => {
+  maxLines = 1;
+  await run(['1', '2'].map((number) => JSON.stringify(planNumber(number))).join('\n'));
+  write(1, Buffer.from(JSON.stringify({ delete: stored()[0]?.plan, revision: newest })), 'replace');
+  changeSets = [{ changeSet: newUndoId(lastChangeSet) }];
+  maxLines = Number.POSITIVE_INFINITY;
+  expect([stored().length, (await run()).code, stored().length]).toEqual([0, 0, 2]);
 });
 
 test('an API without market declarations gets the plans', async () => {

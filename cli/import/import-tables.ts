@@ -6,6 +6,8 @@ import type { Decision, Rules } from '../../src/plan-files/decision.ts';
 import type { PlanFiles } from '../../src/plan-files/layouts.ts';
 import { readSteps, type Step, type StepOptions } from '../../src/plan-files/steps.ts';
 import { unlessAborted } from '../../src/terminal/interrupt.ts';
+import { toSend } from './api.ts';
+import { BenchmarkWriter } from './benchmark-writer.ts';
 import { Declarer } from './declarer.ts';
 import { ExportedPlans } from './exported-plans.ts';
 import { toLines, writeLines } from './lines.ts';
@@ -56,9 +58,10 @@ export async function importTables(
       code = await unlessAborted(signal, printComparisons(compareSteps(steps, options.onUnwritten), stored));
     } else {
       const conversion = JSON.stringify([org, [...(states ?? [])], reading.isConfirmed, reading.rules]);
+      const benchmarks = new BenchmarkWriter(toSend(api, signal), stored, (text) => bar.say(text));
       code = await send(
         steps,
-        { conversion, reason: files.reason, total: () => total },
+        { conversion, reason: files.reason, benchmarks, total: () => total },
         paths,
         options,
         bar,
@@ -85,8 +88,10 @@ async function send(
   async function* decisions(): AsyncGenerator<Decision> {
     for await (const step of steps) {
       if (step.kind === 'decision') yield step.decision;
-      else if (step.kind === 'withdrawal') await declarer.withdraw(step.declaration);
-      else if (step.kind === 'declaration') declarer.add(step.declaration);
+      else if (step.kind === 'withdrawal') {
+        await declarer.withdraw(step.declaration);
+        table.benchmarks.noteWithdrawal(step.declaration);
+      } else if (step.kind === 'declaration') declarer.add(step.declaration);
     }
   }
   try {

@@ -18,6 +18,8 @@ export interface Position {
   readonly outcomes: Readonly<Record<string, number>>;
   /** The newest revision among the completed lines, which shows whether the store still has them. */
   readonly newest?: { readonly objectId: string; readonly revision: number } | undefined;
+  /** The ID of the import's change set. Positions of version 1.0.0 and earlier have none. */
+  readonly changeSet?: string;
 }
 
 export const beginning: Position = { offset: 0, lines: 0, failedBytes: 0, outcomes: {} };

@@ -6,16 +6,18 @@ import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type Decision, isWritten } from '../../src/plan-files/decision.ts';
 import { writeWhole } from '../write-whole.ts';
 import { toText } from './plan-text.ts';
-import { endLine, type ImportLine, maxLineBytes } from './sender.ts';
+import { type Answer, endLine, type ImportLine, maxLineBytes } from './sender.ts';
 
 /**
  * Yields the plans to write as lines for the API. Those that are known to be stored come with their answer instead.
  *
  * @param offset the number of decisions that were carried out before an interruption
+ * @param writeApart may carry out a decision itself, and return the answer
  */
 export async function* toLines(
   decisions: AsyncIterable<Decision>,
   offset = 0,
+  writeApart?: (decision: Decision) => Promise<Answer | undefined>,
 ): AsyncGenerator<ImportLine, void, undefined> {
   let end = -offset;
   for await (const decision of decisions) {
@@ -23,6 +25,11 @@ export async function* toLines(
     end++;
     // Positions can shift between runs, so whatever is known to differ from the store is never skipped.
     const isDue = end > 0 || (revision !== undefined && isWritten(decision));
+    const apart = isDue && isWritten(decision) ? await writeApart?.(decision) : undefined;
+    if (apart !== undefined) {
+      yield { number: end, bytes: undefined, end, answer: apart };
+      continue;
+    }
     if (kind === 'deleted')
       yield { number: end, bytes: Buffer.from(JSON.stringify({ revision, delete: objectId })), end };
     if (plan === undefined || !isDue) continue;

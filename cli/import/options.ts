@@ -21,6 +21,8 @@ export interface Reading {
 export interface ImportOptions extends Reading {
   readonly instance: Instance;
   readonly api: Api;
+  /** The change set of the command, which may import several sets of files. An import that resumes restores its ID. */
+  readonly change: { id: string };
   /** Follows the stored plans. Without it, nothing asks how far search is. */
   readonly search?: SearchProgress | undefined;
   /** Learns each plan that a dry run would have stored. */

@@ -32,8 +32,8 @@ export interface Target {
   readonly existing: 'keep' | 'replace';
   /** Whether the API refuses what is probably a mistake, such as a plan that ends before it begins. */
   readonly isStrict?: boolean;
-  /** What the history gives as the reason for the changes. */
-  readonly reason?: string | undefined;
+  /** The headers that name the change set. */
+  readonly change?: Readonly<Record<string, string>>;
 }
 
 /** How a session ended: all lines were answered, the API ended it, or the connection broke. */
@@ -95,7 +95,7 @@ export class Sender {
 
   /** Throws if the source cannot be read, or an answer not be recorded. */
   async session(
-    { url, token, existing, isStrict, reason }: Target,
+    { url, token, existing, isStrict, change }: Target,
     signal: AbortSignal,
   ): Promise<SessionEnd> {
     this.hasResponse = false;
@@ -108,7 +108,7 @@ export class Sender {
           authorization: `Bearer ${token}`,
           'content-type': 'application/x-ndjson',
           ...(isStrict && { prefer: 'handling=strict' }),
-          ...(reason && { 'change-reason': reason }),
+          ...change,
         },
         body: this.#body(ended, session),
         signal: AbortSignal.any([signal, ended.signal]),

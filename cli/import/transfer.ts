@@ -3,8 +3,13 @@ import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { type Line, readLines } from '../../src/json/lines.ts';
 import { count } from '../../src/lib/count.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
+import { toChangeHeaders } from '../../src/plan-files/change-sets/names.ts';
 import type { Decision } from '../../src/plan-files/decision.ts';
+import { program } from '../../src/terminal/program.ts';
 import { userPath } from '../user-path.ts';
+import { toSend } from './api.ts';
+import type { BenchmarkWriter } from './benchmark-writer.ts';
+import { hasChangeSets, isUndone, nameImport } from './change.ts';
 import type { Declarer } from './declarer.ts';
 import { resolveExchanges } from './exchange.ts';
 import { ExportedPlans } from './exported-plans.ts';
@@ -29,6 +34,7 @@ export interface ConvertedTable {
   /** What the plans depend on besides the files. */
   readonly conversion: string;
   readonly reason: string | undefined;
+  readonly benchmarks: BenchmarkWriter;
   /** Returns how many decisions there will be; undefined if that is not known, or not yet. */
   readonly total: () => number | undefined;
 }
@@ -43,7 +49,7 @@ const countAnswers = ({ outcomes }: Position): number => Object.values(outcomes)
 
 /** Opens an import with its progress. Without a path, it reads standard input. */
 async function openTransfer(
-  { instance, search, api, signal, replace = false }: ImportOptions,
+  { instance, search, api, change, signal, replace = false }: ImportOptions,
   paths: readonly string[],
   target: { readonly url: string; readonly existing: 'keep' | 'replace' },
   bar: ProgressBar,
@@ -53,7 +59,20 @@ async function openTransfer(
   const [path] = paths;
   const conversion = table?.conversion;
   const journal = path === undefined ? undefined : openJournal(instance, paths, target, conversion);
-  const begin = await confirmPosition(journal?.position ?? beginning, api, signal);
+  let saved = journal?.position ?? beginning;
+  // The lines before the position may no longer be stored.
+  if (saved.changeSet !== undefined && (await isUndone(toSend(api, signal), saved.changeSet)))
+    saved = beginning;
+  change.id = saved.changeSet ?? change.id;
+  const changeHeaders = toChangeHeaders(change.id, table?.reason ?? nameImport(paths));
+  const begin = await confirmPosition(saved, api, signal);
+  const save = (at: Position) => journal?.save({ ...at, changeSet: change.id });
+  try {
+    // The change set must outlive a process that is killed right after its first write.
+    save(begin);
+  } catch {
+    // A short import needs no writable folder.
+  }
   const failures = new Failures(
     path === undefined ? userPath('import.failed.ndjson') : `${path}.failed.ndjson`,
     begin.failedBytes,
@@ -102,18 +121,19 @@ async function openTransfer(
     showProgress();
     if (performance.now() - savedAtMs < saveEveryMs) return;
     savedAtMs = performance.now();
-    journal?.save(position);
+    save(position);
   };
   const plans = new PlanFile(openSource(path), begin.offset, maxLineBytes);
   return {
     isResumable: journal !== undefined,
+    changeHeaders,
     unit,
     failures,
     plans,
     sender: new Sender(
       table === undefined
         ? withdrawSources(plans.lines(), new ExportedPlans(api, signal), declarer, replace)
-        : toLines(table.decisions, begin.offset),
+        : toLines(table.decisions, begin.offset, (each) => table.benchmarks.write(each, changeHeaders)),
       onAnswer,
     ),
     position: () => position,
@@ -135,7 +155,7 @@ async function openTransfer(
       if (position.lines > 0 || table === undefined) bar.say(describe());
       bar.end();
       if (finished) journal?.remove();
-      else journal?.save(position);
+      else save(position);
     },
   };
 }
@@ -156,7 +176,7 @@ export async function transfer(
   const connection: Connection = {
     ...api,
     signal,
-    target: { ...target, isStrict: table !== undefined, reason: table?.reason },
+    target: { ...target, isStrict: table !== undefined, change: opened.changeHeaders },
     say: (text) => bar.say(text),
   };
   const sent = new AbortController();
@@ -173,7 +193,7 @@ export async function transfer(
     console.error(opened.isResumable ? 'Interrupted. Run the command again to resume.' : 'Interrupted.');
     return 130;
   }
-  const { failed = 0 } = position().outcomes;
+  const { failed = 0, created = 0, replaced = 0, deleted = 0 } = position().outcomes;
   await declarer.declareAll(table === undefined ? [] : failures.listPlans(failed));
   sender.keepToken(declarer.token);
   if (search !== undefined) search.token = sender.token;
@@ -181,6 +201,8 @@ export async function transfer(
     console.error(
       `To include these plans in a search right away, send the header Change-Token: ${sender.token}.`,
     );
+  if (created + replaced + deleted > 0 && (await hasChangeSets(toSend(api, signal))))
+    console.error(`To undo this import, run ${program} undo ${options.change.id}.`);
   for (const reason of failures.reasons) console.error(toPrintable(reason));
   if (failed > 0) console.error(`${count(failed, opened.unit)} failed. See ${failures.path}.`);
   return warnIfCut(plans) || failed > 0 ? 1 : 0;

@@ -24,11 +24,24 @@ async function openOrg(scope?: string) {
     folder,
     bearer,
     async import(files: Record<string, string>, options: string[] = [], url = api) {
-      for (const [name, text] of Object.entries(files)) await Bun.write(join(folder, name), text);
+      for (const [name, text] of Object.entries(files)) {
+        // An import resumes only if its files are untouched.
+        const file = Bun.file(join(folder, name));
+        if (!(await file.exists()) || (await file.text()) !== text) await file.write(text);
+      }
       const paths = Object.keys(files).map((name) => join(folder, name));
       const line = [process.execPath, 'cli/main.ts', 'import', ...paths, ...options];
       return readEnd(
         Bun.spawn([...line, '--url', url, '--token', bearer], { stdio: ['ignore', 'pipe', 'pipe'] }),
+      );
+    },
+    /** Runs a command as another user. */
+    async run(...args: string[]) {
+      const target = ['--url', api, '--token', await token({ org: name, subject: 'ann' })];
+      return readEnd(
+        Bun.spawn([process.execPath, 'cli/main.ts', ...args, ...target], {
+          stdio: ['ignore', 'pipe', 'pipe'],
+        }),
       );
     },
     /** Returns the benchmark, or why there is none. */
@@ -63,7 +76,9 @@ async function openOrg(scope?: string) {
 /** Sends a request on to the API. */
 async function forward(request: Request, changeBody = (text: string) => text) {
   const { pathname, search } = new URL(request.url);
-  const headers = [...request.headers].filter(([name]) => ['authorization', 'content-type'].includes(name));
+  const headers = [...request.headers].filter(([name]) =>
+    /^(authorization|content-type|change-(set|reason))$/.test(name),
+  );
   const body = changeBody(await request.text());
   const response = await fetch(api + pathname + search, {
     method: request.method,
@@ -140,6 +155,60 @@ test('an interrupted import leaves no benchmark, rather than one from half of th
   expect(await org.benchmark()).toBe('undeclared-market');
   expect((await org.import(raised, ['--replace'])).errors).toContain('1 unchanged  2 replaced');
   expect(await org.benchmark()).toBe(620);
+});
+
+const findChangeSet = ({ errors }) => /undo (\S+)\.$/m.exec(errors)[1];
+
+test('a colleague undoes an import that was resumed, and the next import finds no edits', async () => {
+  const org = await openOrg();
+  await org.import(files);
+  let isCut = true;
+  using proxy = Bun.serve({
+    hostname: '127.0.0.1',
+    port: 0,
+    async fetch(request) {
+      if (new URL(request.url).pathname !== '/v1/imports' || !isCut) return (await forward(request)).response;
+      await forward(request, (text) => text.split('\n')[0]);
+      return new Response(null, { status: 403 });
+    },
+  });
+  const wrong = makeMarketFiles([600, 620, 640, 450]);
+  expect(await org.import(wrong, ['--replace'], proxy.url.origin)).toMatchObject({ code: 1 });
+  isCut = false;
+  const id = findChangeSet(await org.import(wrong, ['--replace'], proxy.url.origin));
+  expect(await org.benchmark()).toBe(600);
+  expect((await org.run('change-sets', id)).output).toMatch(/create +\S+99901TX0010004-01/);
+  expect((await org.run('change-sets')).output).toMatch(`${id}  `);
+
+  const preview = await org.run('undo', id);
+  expect(preview.output).toContain('The undo would revert 3 plan variants and delete 1 plan variant.');
+  expect(await org.benchmark()).toBe(600);
+  expect(await org.run('undo', id, '--write')).toMatchObject({ code: 0 });
+  expect([await org.benchmark(), await org.source()]).toEqual([520, { landscape: 'unchecked' }]);
+
+  expect(await org.import(makeMarketFiles([510, 530, 550, 570]), ['--replace'])).toMatchObject({ code: 0 });
+  expect(await org.benchmark()).toBe(530);
+  expect(await (await org.get(`${marketPath}?hasOptionalPlans=true`)).json()).not.toHaveProperty(
+    'optionalPlans',
+  );
+  const contested = await org.run('undo', id, '--write');
+  expect(contested).toMatchObject({ code: 1, output: expect.stringContaining('4 plans cannot be undone') });
+});
+
+test("a table's new silver plan counts in a declared market, until the import is undone", async () => {
+  const org = await openOrg();
+  await org.import(files);
+  const table = {
+    'new.csv': `plan,planYear,planType,state,metalLevel,market,ehbShare,validFrom,deductible,benefit,covered
+P,2027,PPO,TX,Silver,Individual,1,2027-01-01,0,X-ray,yes`,
+    'new.premiums.csv': 'plan,planYear,ratingArea,counties,age 0\nP,2027,10,48201,400',
+  };
+  const imported = await org.import(table);
+  expect(imported).toMatchObject({ code: 0 });
+  expect(await org.benchmark()).toBe(500);
+  expect((await org.run('undo', findChangeSet(imported), '--write')).output).toContain('deleted 1 plan');
+  expect(await org.benchmark()).toBe(520);
+  expect((await org.run('change-sets')).output).toMatch(/ann +1 deleted +Undo: Imported new.csv and 1 more/);
 });
 
 test('corrected files give the results of the corrected files alone, and keep edits and history', async () => {

@@ -1,6 +1,7 @@
 /** Words change sets and their undos, for the terminal and the page. */
 import { count } from '../../lib/count.ts';
-import type { ChangeSet } from './history.ts';
+import { isCmsImport } from '../revisions.ts';
+import type { ChangeSet, Written } from './history.ts';
 import type { Conflict, UndoResult } from './undo.ts';
 
 const number = (value: number) => value.toLocaleString('en-US');
@@ -39,3 +40,11 @@ export function describeUndo(result: UndoResult, isDryRun: boolean): string[] {
 
 export const describeConflict = ({ reason, isPartlyUndone }: Conflict): string =>
   isPartlyUndone ? `${reason} Only its newer writes are undone.` : reason;
+
+/** Returns what an undo of these writes leaves as it is. */
+export const listCaveats = (writes: readonly Written[]): string[] =>
+  writes.some(isCmsImport)
+    ? [
+        'The markets stay declared complete, and keep the renewals and ZIP codes of the import. Quotes no longer name their source. Import the right files to replace all of these.',
+      ]
+    : [];

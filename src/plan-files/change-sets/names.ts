@@ -20,3 +20,12 @@ export const withoutUndo = (name: string): string => name.replace(/^(Undo|Redo):
 export function nameUndo(name = 'A change without a name'): string {
   return `${name.startsWith('Undo: ') ? 'Redo' : 'Undo'}: ${withoutUndo(name)}`;
 }
+
+/** What names a change in the ID of its undo. That of an undo leaves out its own target, so that IDs do not grow. */
+const toTarget = (change: string): string => /^undo-\w{8}(?=\.)/.exec(change)?.[0] ?? change.slice(0, 100);
+
+/** @param change the ID of a change set, or the revision of a write without one */
+export const newUndoId = (change: string): string => `undo-${newId().slice(0, 8)}.${toTarget(change)}`;
+
+export const isUndoOf = (changeSet: string, change: string): boolean =>
+  /^undo-\w{8}\.(.+)/.exec(changeSet)?.[1] === toTarget(change);

@@ -6,7 +6,7 @@ import { stateOfPlan } from '../cms/values.ts';
 import { toMarketPath, toSourceWithdrawal } from '../declarations.ts';
 import { isCmsImport } from '../revisions.ts';
 import { isAsBefore, type Send, toFailure, type Written } from './history.ts';
-import { nameUndo, newId, toChangeHeaders } from './names.ts';
+import { nameUndo, newId, newUndoId, toChangeHeaders } from './names.ts';
 import { findBatch, type Step, toSteps } from './order.ts';
 
 type Schemas = components['schemas'];
@@ -43,14 +43,13 @@ type Outcome = 'reverted' | 'restored' | 'deleted' | 'unchanged';
 export interface UndoOptions {
   /** Only finds out what would happen. Of a plan that was written twice, it checks the newer write. */
   readonly isDryRun?: boolean;
-  /** The ID of the change set that the undo is. By default, a new one. */
-  readonly changeSet?: string;
 }
 
 /** `maxItems` of a transaction's `writes`. */
 const maxWrites = 50;
 
 export class Undo {
+  /** The change set that the undo is. */
   readonly changeSet: string;
   /** The `Change-Token` that covers all writes so far. */
   token: string | undefined;
@@ -71,10 +70,11 @@ export class Undo {
     const edits = writes
       .filter(({ operation }) => operation !== 'repair')
       .sort((a, b) => b.revision - a.revision);
-    this.changeSet = options.changeSet ?? newId();
+    const { revision, statedByClient: stated } = edits[0] ?? {};
+    this.changeSet = newUndoId(stated?.changeSet ?? `${revision}`);
     this.#send = send;
     this.#isDryRun = options.isDryRun ?? false;
-    this.#headers = toChangeHeaders(this.changeSet, nameUndo(edits[0]?.statedByClient?.reason));
+    this.#headers = toChangeHeaders(this.changeSet, nameUndo(stated?.reason));
     this.#writes = groupBy(edits, ({ objectId }) => objectId);
   }
 

@@ -1,0 +1,84 @@
+import { chooseInstance } from '../../local/instance.ts';
+import { defineCommand, UsageError } from '../../src/commands/command.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
+import { describeCounts } from '../../src/plan-files/change-sets/describe.ts';
+import { type ChangeSet, listChangeSets, type Written } from '../../src/plan-files/change-sets/history.ts';
+import { onInterrupt } from '../../src/terminal/interrupt.ts';
+import { table } from '../../src/terminal/print.ts';
+import { findWrites } from '../change-sets/find-writes.ts';
+import { toSend } from '../import/api.ts';
+import { apiOptions, openApi } from './api-options.ts';
+
+export const changeSets = defineCommand(
+  'change-sets',
+  'list imports, saves, and other changes',
+  {
+    purpose:
+      'Lists the newest 200 change sets, such as imports and saves of the plan sheet, with the number of plan variants that each one wrote. Times are in UTC.',
+    operands: [['[id]', 'List the writes of this change set instead.']],
+    options: {
+      from: { value: 'TIME', text: 'Only change sets since this day or time, such as 2026-03-01.' },
+      to: { value: 'TIME', text: 'Only change sets before this day or time, such as 2026-03-01T14:30.' },
+      org: { value: 'ORG', text: 'Only those of this organization.' },
+      json: { text: 'Print the list as JSON.' },
+      ...apiOptions,
+    },
+    examples: ['change-sets', 'change-sets --from 2026-03-01', 'change-sets 5d1e08b2'],
+  },
+  async ({ values, operands: [id, ...others], env }) => {
+    const { org, json } = values;
+    const period = { from: toTime('from', values.from), to: toTime('to', values.to) };
+    if (others.length > 0) throw new UsageError('Give at most one change set.');
+    if (id !== undefined && (period.from ?? period.to) !== undefined)
+      throw new UsageError('--from and --to apply only to the list of change sets.');
+    const send = toSend(openApi(values, chooseInstance(env), env), onInterrupt());
+    if (id !== undefined) {
+      const writes = await findWrites(send, id, org);
+      console.log(json ? JSON.stringify(writes) : tabulateWrites(writes));
+      return 0;
+    }
+    const { items, isComplete } = await listChangeSets(send, { org, ...period });
+    if (json) console.log(JSON.stringify(items));
+    else console.log(items.length === 0 ? 'Found no change sets.' : tabulateSets(items));
+    if (!isComplete) console.error(`There are more. To list older ones, add --to ${items.at(-1)?.lastAt}.`);
+    return 0;
+  },
+);
+
+function toTime(option: string, text: string | undefined): string | undefined {
+  if (text === undefined) return undefined;
+  const [, day, time = '00:00', zone = 'Z'] =
+    /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(Z|[+-]\d\d:\d\d)?)?$/.exec(text) ?? [];
+  const parsed = new Date(`${day}T${time}${zone}`);
+  // Dates accept February 30.
+  if (day === undefined || !new Date(day).toJSON()?.startsWith(day) || Number.isNaN(parsed.getTime()))
+    throw new UsageError(`Write --${option} like 2026-03-01 or 2026-03-01T14:30, not ${text}.`);
+  return parsed.toISOString();
+}
+
+const showTime = (at: string): string => at.slice(0, 19).replace('T', ' ');
+
+const toTable = (rows: readonly (readonly string[])[]): string =>
+  table(rows.map((row) => row.map(toPrintable)));
+
+function tabulateSets(sets: readonly ChangeSet[]): string {
+  const hasOrgs = new Set(sets.map(({ _org }) => _org)).size > 1;
+  const rows = sets.map((set) => [
+    set.changeSet,
+    showTime(set.lastAt),
+    set.actors.join(', ') + (hasOrgs ? ` (${set._org})` : ''),
+    describeCounts(set),
+    set.reason ?? '',
+  ]);
+  return toTable([['ID', 'Time (UTC)', 'By', 'Plan variants', 'Name'], ...rows]);
+}
+
+function tabulateWrites(writes: readonly Written[]): string {
+  const rows = writes.map((write) => [
+    showTime(write.at),
+    write.operation,
+    write.objectId,
+    `${write.revision}`,
+  ]);
+  return toTable([['Time (UTC)', 'Write', 'Plan', 'Revision'], ...rows]);
+}
