@@ -8,13 +8,14 @@ import {
   findMarket,
   toWithdrawal,
 } from '../../src/plan-files/declarations.ts';
+import { PlanFile } from '../../src/plan-files/json/plan-file.ts';
 import { unlessAborted } from '../../src/terminal/interrupt.ts';
 import { Declarer } from './declarer.ts';
 import { ExportedPlans } from './exported-plans.ts';
 import { writeLines } from './lines.ts';
 import type { ImportOptions } from './options.ts';
 import { PlanChecks } from './plan-checks.ts';
-import { openSource, PlanFile, warnIfCut } from './read-plans.ts';
+import { openSource, warnIfCut } from './read-plans.ts';
 import { maxLineBytes } from './sender.ts';
 import { transfer } from './transfer.ts';
 

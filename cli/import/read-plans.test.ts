@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'bun:test';
 import { gzipSync } from 'node:zlib';
+import { PlanFile } from '../../src/plan-files/json/plan-file.ts';
 import type { Chunks } from '../../src/sheets/decode.ts';
 import { planNumber } from '../../test/support/plans.ts';
-import { PlanFile } from './read-plans.ts';
 
 const plans = ['a', 'b', 'c'].map((suffix) => {
   const plan = planNumber(suffix);

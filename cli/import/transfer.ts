@@ -5,6 +5,7 @@ import { count } from '../../src/lib/count.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { toChangeHeaders } from '../../src/plan-files/change-sets/names.ts';
 import type { Decision } from '../../src/plan-files/decision.ts';
+import { PlanFile } from '../../src/plan-files/json/plan-file.ts';
 import { program } from '../../src/terminal/program.ts';
 import { userPath } from '../user-path.ts';
 import { toSend } from './api.ts';
@@ -18,7 +19,7 @@ import { beginning, confirmPosition, findNewest, openJournal, type Position } fr
 import { toLines } from './lines.ts';
 import type { ImportOptions } from './options.ts';
 import type { PlanChecks } from './plan-checks.ts';
-import { openSource, PlanFile, warnIfCut } from './read-plans.ts';
+import { openSource, warnIfCut } from './read-plans.ts';
 import { type Connection, sendAll } from './send-all.ts';
 import { type Answer, maxLineBytes, Sender } from './sender.ts';
 import { TimeLeft } from './time-left.ts';

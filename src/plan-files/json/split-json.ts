@@ -1,5 +1,5 @@
-import type { Line } from '../../src/json/lines.ts';
-import type { Chunks } from '../../src/sheets/decode.ts';
+import type { Line } from '../../json/lines.ts';
+import type { Chunks } from '../../sheets/decode.ts';
 
 const quote = 0x22;
 const backslash = 0x5c;
@@ -32,7 +32,7 @@ export async function* splitJson(source: Chunks, maxBytes: number): AsyncGenerat
   };
   const end = (at: number): Line => {
     number += 1;
-    const bytes = length <= maxBytes ? new Uint8Array(Buffer.concat(parts)) : undefined;
+    const bytes = length <= maxBytes ? join(parts, length) : undefined;
     parts = [];
     length = depth = 0;
     isInside = isInString = isEscaped = false;
@@ -70,4 +70,14 @@ export async function* splitJson(source: Chunks, maxBytes: number): AsyncGenerat
     passed += chunk.length;
   }
   if (isInside) yield end(0);
+}
+
+function join(parts: readonly Uint8Array[], length: number): Uint8Array {
+  const whole = new Uint8Array(length);
+  let at = 0;
+  for (const part of parts) {
+    whole.set(part, at);
+    at += part.length;
+  }
+  return whole;
 }
