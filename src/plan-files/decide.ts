@@ -1,5 +1,5 @@
 import { canonical } from '../json/canonical.ts';
-import { describeRevisions, findChanges, removed } from '../plan/document/describe.ts';
+import { type Change, describeRevisions, findChanges, removed } from '../plan/document/describe.ts';
 import { mergePlans } from '../plan/document/merge.ts';
 import type { MergeRules } from '../plan/document/stated-rates.ts';
 import { areSameRates } from '../plan/document/stated-rates.ts';
@@ -13,8 +13,8 @@ import { mergeStated, type StatedPlan } from './stated-plan.ts';
 const maxZeros = 20;
 
 /** Returns the IDs that a plan may have had before a spreadsheet removed leading zeros. */
-function listWithZeros({ objectId, id, planYear }: StatedPlan): readonly string[] {
-  if (!/^[1-9]\d*$/.test(id)) return [];
+function listWithZeros({ objectId, id, planYear, whole }: StatedPlan): readonly string[] {
+  if (whole !== undefined || !/^[1-9]\d*$/.test(id)) return [];
   const end = `${id}:${planYear}`;
   const org = objectId.slice(0, -end.length);
   return Array.from({ length: maxZeros }, (_, index) => org + '0'.repeat(index + 1) + end);
@@ -54,7 +54,7 @@ function agreesWith(stated: StatedPlan, stored: Plan, rules: Partial<MergeRules>
   return plan !== undefined && cells.length + missing.length === 0 && areSamePlans(plan, stored);
 }
 
-const areSamePlans = ({ premiums: a, ...one }: Plan, { premiums: b, ...other }: Plan): boolean =>
+export const areSamePlans = ({ premiums: a, ...one }: Plan, { premiums: b, ...other }: Plan): boolean =>
   canonical(one) === canonical(other) && areSameRates(a, b);
 
 function toUnchanged(plan: Plan, revision: number): Decision {
@@ -142,9 +142,9 @@ function update(
   const isHarmless = rules.isWhole && !faults.some(({ isImplausible }) => isImplausible);
   if (faults.length > 0 && (!isHarmless || losesValues(base.plan, mine)))
     return toKept(newest.plan, cells, unreadable);
-  const { plan, lines } =
+  const { plan, lines, newer } =
     base.plan === newest.plan
-      ? { plan: mine, lines: [] }
+      ? { plan: mine, lines: [], newer: [] }
       : keepEdits(stated, base.plan, mine, newest.plan, rules);
   const notes = lines.map(({ name, from = 'empty', to }): Note => {
     const file = to === removed ? 'removes it' : `says ${to}`;
@@ -160,6 +160,7 @@ function update(
     cells,
     remarks,
     notes,
+    ...(newer.length > 0 && { newer }),
   };
 }
 
@@ -169,13 +170,14 @@ const losesValues = ({ premiums: _from, ...from }: Plan, { premiums: _to, ...to 
 /** Applies the changes from `base` to `mine` to the newest plan, and describes the values that still differ from the files. */
 function keepEdits(stated: StatedPlan, base: Plan, mine: Plan, newest: Plan, rules: Rules) {
   const { plan, conflicts } = mergePlans(base, mine, newest);
+  const said = mergeStated(stated, plan, { ...rules, isConfirmed: true }).plan;
+  const others = (said === undefined ? [] : findChanges(plan, said).changes).filter(
+    ({ path }) => !conflicts.some((conflict) => `${path}/`.startsWith(`${conflict.path}/`)),
+  );
+  const staying = conflicts.map(({ path, theirs, mine: file }) => ({ path, from: theirs, to: file }));
+  const describe = (changes: readonly Change[]) => describeRevisions(newest, [changes]).flat();
   // Also reports values that were imported and then changed back in the same file, which would otherwise be kept silently.
-  const said = rules.overwrites ? undefined : mergeStated(stated, plan, { ...rules, isConfirmed: true }).plan;
-  const others = said === undefined ? [] : findChanges(plan, said).changes;
-  const staying = [
-    ...conflicts.map(({ path, theirs, mine: file }) => ({ path, from: theirs, to: file })),
-    ...others.filter(({ path }) => !conflicts.some((conflict) => `${path}/`.startsWith(`${conflict.path}/`))),
-  ];
-  const [lines = []] = describeRevisions(newest, [staying]);
-  return { plan, lines };
+  return rules.overwrites
+    ? { plan, lines: describe(staying), newer: describe(others) }
+    : { plan, lines: describe([...staying, ...others]), newer: [] };
 }

@@ -1,4 +1,5 @@
 /** The decision that an import makes about each plan, and the inputs to it. */
+import type { ChangeLine } from '../plan/document/describe.ts';
 import type { Plan } from '../plan/types.ts';
 import type { UnreadableCell } from '../sheets/row.ts';
 import type { MarketDeclaration, MarketName } from './declarations.ts';
@@ -48,6 +49,8 @@ export interface Decision {
   readonly notes: readonly Note[];
   /** What happens to the plan beyond what its own rows say. Unlike notes, these are not faults. */
   readonly remarks?: readonly string[];
+  /** Values that stay although the file has others, because it has not changed them since the export. */
+  readonly newer?: readonly ChangeLine[];
 }
 
 export const isWritten = ({ kind }: Decision): boolean =>

@@ -15,6 +15,8 @@ export interface StatedPlan {
   readonly revision?: number | undefined;
   /** Whether it comes from CMS. Such files know nothing of the edits that people have made since the last import. */
   readonly isPublished?: boolean;
+  /** The plan exactly as JSON has it, in place of `values` and `rates`. */
+  readonly whole?: Plan;
   /** Reads all but the rates. Absent if the files have only rates, so that the plan must be stored already. */
   readonly values?: (stored: Plan | undefined) => StatedValues;
   /** Absent if the files have no rates. */
@@ -54,6 +56,7 @@ export function mergeStated(
   stored?: Plan,
   options: Partial<MergeRules> = {},
 ): MergedPlan {
+  if (stated.whole !== undefined) return { plan: stated.whole, cells: [], missing: [] };
   const { isWhole = false, isConfirmed = false } = options;
   const rules = { isWhole, isConfirmed, removesMissing: isWhole || options.removesMissing === true };
   const values = stated.values?.(stored);

@@ -44,6 +44,8 @@ export interface StepOptions extends Pick<ReadOptions, 'org' | 'states' | 'needs
   readonly rules: Rules | undefined;
   /** Without stored plans: the states and years that a file of ZIP codes by itself is for. */
   readonly markets?: readonly Omit<MarketName, 'org'>[];
+  /** Whether the caller compares a plan's variants and shows the `remarks`, so that no step needs to. */
+  readonly isReviewed?: boolean;
   /** Called with the number of plans, if the files list them first. */
   readonly onTotal?: (plans: number) => void;
   /** Called before CMS files are read. */
@@ -52,7 +54,7 @@ export interface StepOptions extends Pick<ReadOptions, 'org' | 'states' | 'needs
 
 /** Reads the files from the beginning. Changes nothing. */
 export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncGenerator<Step> {
-  const { org, states, needsPlan, scope, stored, rules } = options;
+  const { org, states, needsPlan, scope, stored, rules, isReviewed } = options;
   const changeable = rules === undefined ? undefined : stored;
   const corrections = new CorrectedFiles(org, stored, rules, scope);
   const items = files.read({
@@ -108,8 +110,10 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
       unplaced.push(decision.label);
     if (plan !== undefined) declarations.addPlan(plan);
     yield* withdrawMarket(decision);
-    yield* listRemarks(decision);
-    splitVariants.add(decision);
+    if (!isReviewed) {
+      yield* listRemarks(decision);
+      splitVariants.add(decision);
+    }
     actuarialValues.add(decision);
     totals.plans++;
     if (decision.plan?.premiums?.length) {
@@ -123,7 +127,7 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
     for (const decision of await Promise.all(group.map((each) => corrections.withdraw(...each)))) {
       if (decision === undefined) continue;
       yield* withdrawMarket(decision);
-      yield* listRemarks(decision);
+      if (!isReviewed) yield* listRemarks(decision);
       yield { kind: 'decision', decision };
     }
   }

@@ -10,7 +10,8 @@ import { readSteps } from './steps.ts';
 export class MemoryStore {
   /** By plan, oldest first. */
   #history = new Map();
-  #revision = 0;
+  /** Tables accept only revisions that could be timestamps. */
+  #revision = 1e15;
   /** By state and year. */
   markets = {};
   isHistoryBehind = false;
@@ -58,7 +59,7 @@ export class MemoryStore {
   async import(texts, { scope = 'listed', states, replaces = true, maxWrites = Infinity, ...given } = {}) {
     const files = await openFiles(Object.entries(texts).map(([name, text]) => new File([text], name)));
     const rules = { subject: 'me', overwrites: false, removesMissing: false, ...given };
-    const options = { org: 'a', scope, states, isConfirmed: false, stored: this.#open() };
+    const options = { org: 'a', scope, states, isConfirmed: false, stored: this.open() };
     const result = { said: [], kinds: [] };
     for await (const step of readSteps(files, { ...options, rules: replaces ? rules : undefined })) {
       const { text, declaration, decision } = step;
@@ -81,7 +82,7 @@ export class MemoryStore {
     return result;
   }
 
-  #open() {
+  open() {
     const revisions = new Revisions(async (path) => {
       const [, id, list, revision] = /^\/v1\/plans\/([^/]+)(\/revisions)?(?:\/(\d+))?/.exec(path);
       const all = this.#history.get(decodeURIComponent(id)) ?? [];
@@ -94,6 +95,10 @@ export class MemoryStore {
       isReadable: async () => true,
       findAny: async () => undefined,
       list: this.#list,
+      readCurrent: async (objectId) => {
+        const newest = this.#history.get(objectId)?.at(-1);
+        return newest?.plan && newest;
+      },
       find: async (objectId, plan) => {
         const { revision, plan: stored } = this.#history.get(objectId)?.at(-1) ?? {};
         return stored && { revision, isSame: plan !== undefined && canonical(plan) === canonical(stored) };

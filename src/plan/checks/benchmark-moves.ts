@@ -1,7 +1,7 @@
 /** Finds a market's benchmarks before and after a change that is sent with `updatesBenchmark`, as quotes would. */
 import { listCounties, listSoldCounties } from '../document/stated-rates.ts';
 import { findRatingArea } from '../position/state-market.ts';
-import { checkAgainst, type DeclaredPlans } from '../rating/declaration.ts';
+import { type BenchmarkPlans, checkAgainst, type DeclaredPlans } from '../rating/declaration.ts';
 import { withoutMixing } from '../rating/fictional.ts';
 import { hasTiers, type Market } from '../rating/market.ts';
 import { listMarketMoves, listNewlyOptional, type MarketMove } from '../rating/market-moves.ts';
@@ -16,7 +16,9 @@ export type MarketName = MarketMove['market'];
 export interface StoredMarket extends MarketName {
   /** With its `optionalPlans`. Empty if nothing is declared. */
   readonly declared: DeclaredPlans;
-  /** Those of the declared and optional plans that are stored. */
+  /** What the change declares as the whole market, if it does. */
+  readonly redeclared?: BenchmarkPlans | undefined;
+  /** Those of the declared, redeclared, and optional plans that are stored. */
   readonly plans: readonly Plan[];
 }
 
@@ -47,7 +49,8 @@ export function findBenchmarkMoves(stored: StoredMarket, changes: readonly PlanC
   const listPlans = (side: keyof PlanChange) => [...others, ...own.flatMap((change) => change[side] ?? [])];
   const before = openCounties({ ...stored, plans: listPlans('before') });
   const after = openCounties({ ...stored, plans: listPlans('after'), declared: declare(stored, own) });
-  const pairs = [...new Set(changed.flatMap(listSoldCounties))].map(
+  const affected = stored.redeclared === undefined ? changed : [...changed, ...others];
+  const pairs = [...new Set(affected.flatMap(listSoldCounties))].map(
     (county) => [before(county), after(county)] as const,
   );
   const distinct = new Map(pairs.map((pair) => [JSON.stringify(pair.map(toLineup)), pair]));
@@ -64,8 +67,14 @@ const toLineup = ({ county, cards, declared }: Market) => [
   ]),
 ];
 
-/** Returns the declaration as the transaction would leave it. */
-function declare({ declared, state, planYear }: StoredMarket, changes: readonly PlanChange[]): DeclaredPlans {
+/** Returns the declaration as the change would leave it. */
+function declare(stored: StoredMarket, changes: readonly PlanChange[]): DeclaredPlans {
+  const { declared, redeclared, state, planYear } = stored;
+  if (redeclared !== undefined) {
+    const required = new Set(redeclared.flatMap(({ objectIds }) => objectIds));
+    const optionalPlans = (declared.optionalPlans ?? []).filter((objectId) => !required.has(objectId));
+    return { ...declared, benchmarkPlans: redeclared, optionalPlans };
+  }
   const moves = changes
     .flatMap(({ before, after }) => listMarketMoves((before ?? after)?.objectId ?? '', before, after))
     .filter(({ market }) => market.state === state && market.planYear === planYear);

@@ -4,11 +4,12 @@ import { type Variant, variantLabels } from '../id.ts';
 import type { Benefit } from '../types.ts';
 import { type Fault, type Finding, type LimitName, limitLabels, limitNames } from './finding.ts';
 import { essentialServices, hasPrice, type Subject } from './subject.ts';
+import { standardVariants } from './variants.ts';
 
 export function compareVariants(subjects: readonly Subject[]): Finding[] {
   const pick = (variants: readonly Variant[]) =>
     variants.flatMap((variant) => subjects.find(({ kind }) => kind.variant === variant) ?? []);
-  const twins = pick(['00', '01', '03']);
+  const twins = pick(standardVariants);
   const [standard] = pick(['01', '03', '00']);
   const ladder = [...(standard ? [standard] : []), ...pick(['04', '05', '06'])];
   const rises = ladder.flatMap((richer, at) => {

@@ -7,6 +7,9 @@ import type { Plan } from '../types.ts';
 export const toPlanKey = (plan: Plan): string =>
   JSON.stringify([plan._org, findKind(plan).standardId, plan.planYear]);
 
+/** These have the same cost sharing. */
+export const standardVariants: readonly Variant[] = ['00', '01', '03'];
+
 /** Returns the variants that a plan of this kind can have; none if it states no variant. */
 export function listUsualVariants(plan: Plan): readonly Variant[] {
   const { variant, market, metal, isDental } = findKind(plan);
@@ -16,7 +19,10 @@ export function listUsualVariants(plan: Plan): readonly Variant[] {
 }
 
 /** Returns the `objectId`s that a plan's other variants would have; none unless its own ends in its variant. */
-export function listSiblingIds(plan: Plan, variants = allVariants): string[] {
+export function listSiblingIds(
+  plan: Pick<Plan, 'objectId' | 'attributes'>,
+  variants = allVariants,
+): string[] {
   const own = splitVariant(toShownId(plan.objectId)).variant;
   if (own === undefined || own !== findKind(plan).variant) return [];
   return listVariantIds(

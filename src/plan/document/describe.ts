@@ -18,7 +18,7 @@ export interface ChangeLine {
 }
 
 /** A change as `findDifference` or the API gives it. */
-type Change = { readonly path: string; readonly from?: unknown; readonly to?: unknown };
+export type Change = { readonly path: string; readonly from?: unknown; readonly to?: unknown };
 
 export const removed = 'removed';
 

@@ -13,7 +13,7 @@ export interface Conflict {
 }
 
 /** These say together what a member pays: a copay of one side and a coinsurance of the other would be a third price. */
-const priceMembers = ['covered', 'copay', 'coinsurance', 'per', 'deductibleApplies', 'text'];
+export const priceMembers = ['covered', 'copay', 'coinsurance', 'per', 'deductibleApplies', 'text'];
 
 /** Objects whose entries are independent of each other, so that an absent one is the same as an empty one. */
 const dictionaries = /^\/(?:attributes|documents|premiums\/[^/]+\/(?:zipCodes|familyPrices))$/;

@@ -1,5 +1,6 @@
 /** Groups a plan's variants into the columns of the sheet. */
 import { groupBy } from '../../../lib/group-by.ts';
+import { standardVariants } from '../../../plan/checks/variants.ts';
 import { findVariantInId, variantLabels } from '../../../plan/id.ts';
 import { findKind } from '../../../plan/kind.ts';
 import type { Plan } from '../../../plan/types.ts';
@@ -49,7 +50,7 @@ export function groupAlike(plans: readonly Plan[], fields: readonly Field[]): Co
 export function listColumns(plans: readonly Plan[], showsFree = false): Column[] {
   const having = (...variants: (string | undefined)[]) =>
     plans.filter((plan) => variants.includes(findKind(plan).variant));
-  const standard = groupAlike(having(undefined, '00', '01', '03'), listCostFields(plans));
+  const standard = groupAlike(having(undefined, ...standardVariants), listCostFields(plans));
   const others = having('04', '05', '06', ...(showsFree || plans.length === 1 ? ['02'] : []));
   return [
     ...standard.map((column) => ({ ...column, title: column.plan.metalLevel ?? 'Plan' })),

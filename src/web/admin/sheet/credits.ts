@@ -1,27 +1,22 @@
 /** Reads the markets that a change affects, to show its effect on tax credits. */
 import { useMemo } from 'preact/hooks';
-import type { MarketName, StoredMarket } from '../../../plan/checks/benchmark-moves.ts';
 import {
   type CreditEffect,
   findCreditEffect,
   listAffectedMarkets,
 } from '../../../plan/checks/credit-effect.ts';
 import type { PlanChange } from '../../../plan/checks/plan-change.ts';
-import { listBenchmarkGroups } from '../../../plan/rating/declaration.ts';
+import { type MarketReader, readMarkets } from '../../../plan-files/read-markets.ts';
 import { client, toReason, useLoaded } from '../../api.ts';
 import { readPlans, takeIfFound } from './store.ts';
 
-async function readMarkets(names: readonly MarketName[]): Promise<StoredMarket[]> {
-  const markets: StoredMarket[] = [];
-  for (const { org, ...path } of names) {
-    const params = { path, query: { org, hasOptionalPlans: true } };
-    const declared = (await takeIfFound(client.GET('/v1/markets/{state}/{planYear}', { params }))) ?? {};
-    const objectIds = new Set(listBenchmarkGroups(declared).flatMap((group) => group.objectIds));
-    const stored = await readPlans([...objectIds]);
-    markets.push({ org, ...path, declared, plans: stored.map(({ plan }) => plan) });
-  }
-  return markets;
-}
+const reader: MarketReader = {
+  readDeclaration({ org, state, planYear }) {
+    const params = { path: { state, planYear }, query: { org, hasOptionalPlans: true } };
+    return takeIfFound(client.GET('/v1/markets/{state}/{planYear}', { params }));
+  },
+  readPlans: async (objectIds) => (await readPlans(objectIds)).map(({ plan }) => plan),
+};
 
 const toUnknown = (reason: string): CreditEffect => ({
   mayChange: true,
@@ -29,7 +24,7 @@ const toUnknown = (reason: string): CreditEffect => ({
 });
 
 export const readCreditEffect = (changes: readonly PlanChange[]): Promise<CreditEffect> =>
-  readMarkets(listAffectedMarkets(changes)).then(
+  readMarkets(reader, listAffectedMarkets(changes)).then(
     (markets) => findCreditEffect(changes, markets),
     (error) => toUnknown(toReason(error)),
   );
@@ -43,7 +38,7 @@ export async function confirmCredits(question: string, changes: readonly PlanCha
 /** Reads each market once, however often the changes are edited. Returns undefined meanwhile. */
 export function useCreditEffect(changes: readonly PlanChange[]): CreditEffect | undefined {
   const names = useMemo(() => listAffectedMarkets(changes), [changes]);
-  const { value, error, isOld } = useLoaded(() => readMarkets(names), JSON.stringify(names));
+  const { value, error, isOld } = useLoaded(() => readMarkets(reader, names), JSON.stringify(names));
   return useMemo(() => {
     if (names.length === 0) return findCreditEffect(changes, []);
     if (error !== undefined) return toUnknown(error);
