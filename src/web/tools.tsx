@@ -1,6 +1,7 @@
 /** The views for professionals and staff. They are a script of their own, which shoppers never load. */
 
 import shared from './admin/console/console.css' with { type: 'text' };
+import files from './admin/files/files.css' with { type: 'text' };
 import { Files } from './admin/files/files.tsx';
 import { OperationsView } from './admin/operations/view.tsx';
 import search from './admin/search/search.css' with { type: 'text' };
@@ -19,7 +20,7 @@ import type { Components } from './ui/view-components.ts';
 
 // These styles come with this script, because every shopper loads `style.css`. They follow it, in this order.
 const styles = new CSSStyleSheet();
-styles.replaceSync([shared, search, position, spreadsheet, book, census, proposal].join(''));
+styles.replaceSync([shared, files, search, position, spreadsheet, book, census, proposal].join(''));
 document.adoptedStyleSheets = [...document.adoptedStyleSheets, styles];
 
 export const components: Components<'tools'> = {

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, setDefaultTimeout, test } from 'bun:test';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+import { makeVariants } from '../../src/plan/checks/variants.fixture.ts';
 import { makePlan } from '../../src/plan/document/make.ts';
 import { writeMarket } from '../../src/plan-files/cms/market.fixture.ts';
 import { toRow, writeLandscape } from '../../src/plan-files/landscape/landscape.fixture.ts';
@@ -136,7 +137,7 @@ test('continues after the connection was lost, and names cells that cannot be re
   await page.getByText('"#N/A" is an error').waitFor();
   // The answer to the first request is lost, but not the request.
   let lost = 0;
-  await page.context().route('**/v1/imports**', async (route) => {
+  await page.context().route('**/v1/transactions**', async (route) => {
     if (lost++ > 0) return await route.continue();
     await route.fetch();
     await route.abort('connectionreset');
@@ -162,7 +163,7 @@ test('keeps back what somebody else has changed, until people decide otherwise',
   await changeAsOther(1, 0, 34);
   const edited = edit(edit(workbook, '$20.00 Copay', '$21.00 Copay'), '$60.00 Copay', '$65.00 Copay');
   await drop(edited);
-  await page.getByText('kept, because ann has changed it').waitFor();
+  await page.getByText('Kept, because ann has changed it').waitFor();
   await heading('Nothing would change');
   await press('Add my changes to theirs');
   await heading('1 plan would change');
@@ -194,13 +195,13 @@ test('shows where plans differ from the landscape file, and undoing restores the
     return page.getByLabel('Choose files').setInputFiles(files);
   };
   await choose(400);
-  await press('Apply to 1 plan');
-  await page.getByText('All done.').waitFor();
+  await press('Apply to 1 plan anyway');
+  await heading('1 plan saved');
   await choose(360);
   await page.getByText('Planbase has $370.00, CMS has $410.00').waitFor();
   await expectGoodView(page);
-  await press('Apply to 1 plan');
-  await page.getByText('All done.').waitFor();
+  await press('Apply to 1 plan anyway');
+  await heading('1 plan saved');
   expect(await readResult()).toBe('differs');
   await press('Undo');
   await heading('1 plan undone');
@@ -254,7 +255,7 @@ test('asks before an insurer is withdrawn, and takes that back', async () => {
   await page.evaluate(`sessionStorage.setItem('token', ${JSON.stringify(await token({ org }))})`);
   await page.reload();
   await choose([{ number: 1 }, { number: 2, insurer: 22222 }]);
-  await press('Apply to 2 plans');
+  await press('Apply to 2 plans anyway');
   await heading('2 plans saved');
 
   await choose([{ number: 1, rate: 420 }]);
@@ -262,10 +263,62 @@ test('asks before an insurer is withdrawn, and takes that back', async () => {
   await expectGoodView(page);
   await press('Yes, and the whole market');
   await heading('1 plan would change, 1 plan would be withdrawn');
-  await press('Apply to 2 plans');
+  await press('Apply to 2 plans anyway');
   await heading('2 plans saved');
   expect(await isStored()).toBe(false);
   await press('Undo');
   await heading('2 plans undone');
   expect(await isStored()).toBe(true);
+});
+
+test('takes JSON, declares a year, and guards an import like the sheet, as one change set', async () => {
+  const org = `${unique()}.example`;
+  const headers = { ...(await authorize({ org })), 'cache-control': 'no-cache' };
+  const get = async (path) => (await call('GET', path, { headers })).json();
+  const complete = (plan) => Object.assign(plan, { ehbShare: 1, validFrom: '2026-01-01' });
+  const variants = [1, 2].flatMap((number) => makeVariants(complete, { number, org }));
+  const readMaximums = () =>
+    Promise.all(
+      variants
+        .slice(0, 4)
+        .map(async ({ objectId }) => (await get(`/v1/plans/${objectId}`)).planCostShares.outOfPocketLimit),
+    );
+  await page.evaluate(`sessionStorage.setItem('token', ${JSON.stringify(await token({ org }))})`);
+  await page.reload();
+  await heading('Update plans from a file');
+
+  await drop(strToU8(JSON.stringify([...variants, { ...variants[0], planType: 5 }], null, 2)), 'plans.json');
+  await page.getByText('Plan 15 of plans.json was skipped. planType must be').waitFor();
+  await press('Apply to 2 plans');
+  await page.getByText('A part of the file was not applied.').waitFor();
+
+  await page.getByLabel('State').selectOption('TX');
+  await page.getByLabel('Plan year').fill('2026');
+  await press('Review');
+  await page.getByText('This sets a benchmark in rating area 1').waitFor();
+  await press('Apply');
+  await heading('The year is declared complete');
+  expect((await get('/v1/markets/TX/2026')).benchmarkPlans[0].objectIds).toHaveLength(2);
+
+  const table = 'plan,planYear,outOfPocketLimit,benefit\n11111TX0000001-01,2026,86000,Specialist Visit';
+  await drop(strToU8(table), 'plans.csv');
+  await page.getByText('The out-of-pocket maximum of $86,000 is above the 2026 limit').waitFor();
+  await page.getByLabel('Reason').fill('A typo');
+  await expectGoodView(page);
+  await press('Apply to 1 plan anyway');
+  await page.getByText('1 plan is now against the law.').waitFor();
+  expect(await readMaximums()).toEqual([86_000, 86_000, 0, 86_000]);
+  await press('Undo');
+  await heading('1 plan undone');
+  expect(await readMaximums()).toEqual([8600, 8600, 0, 8600]);
+
+  await page.goto(`${api}/explore#view=files&plan=${variants[1].objectId}`);
+  const [download] = await Promise.all([page.waitForEvent('download'), press('Download 1 plan')]);
+  const texts = strFromU8(unzipSync(await Bun.file(await download.path()).bytes())['xl/sharedStrings.xml']);
+  expect(texts.match(/11111TX0000001-0\d/g)).toHaveLength(7);
+  const { items } = await get('/v1/change-sets');
+  expect(items.slice(-2).map(({ reason, created, changed }) => [reason, created + changed])).toEqual([
+    ['A typo', 3],
+    ['Imported plans.json', 14],
+  ]);
 });

@@ -6,9 +6,13 @@ import { useHousehold } from '../../household.ts';
 import { forgetToken } from '../../session.ts';
 import { Long } from '../../ui/long.tsx';
 import { Link, Loaded, useTitle } from '../../ui/parts.tsx';
+import { ConsolePage } from '../console/page.tsx';
 import { listFilters, readSearch, readWords } from '../search/search.ts';
+import { CompleteYear } from './complete-year.tsx';
+import { PlanLink } from './plan-parts.tsx';
 import { Review } from './review.tsx';
 import { check, download, type FilesState, isSaving, useFiles } from './session.ts';
+import { toStatus, toTitle } from './status.ts';
 
 /** Previews and applies an import, and exports lists as workbooks that can be imported again. */
 export function Files({ query }: { readonly query: Query }) {
@@ -36,16 +40,12 @@ export function Files({ query }: { readonly query: Query }) {
   }, []);
   const { files, checked } = state;
   return (
-    <>
-      <div class="head">
-        <h1>{toTitle(state)}</h1>
-        <p role="status">{toStatus(state)}</p>
-      </div>
+    <ConsolePage title={toTitle(state)} text={toStatus(state)} isLive>
       <Failure state={state} />
       <div class="drop card row">
         <span>
           {files.length === 0 ? (
-            'A workbook, a CSV table, or CMS Public Use Files'
+            'A workbook, a CSV table, plans in JSON, or CMS Public Use Files'
           ) : (
             <b>{files.map(({ name }) => name).join(', ')}</b>
           )}
@@ -59,7 +59,7 @@ export function Files({ query }: { readonly query: Query }) {
             class="hide"
             type="file"
             multiple
-            accept=".xlsx,.csv,.tsv,.txt,.gz,.zip"
+            accept=".xlsx,.csv,.tsv,.txt,.json,.ndjson,.gz,.zip"
             disabled={isSaving(state)}
             onChange={({ currentTarget }) => {
               check([...(currentTarget.files ?? [])]);
@@ -70,42 +70,12 @@ export function Files({ query }: { readonly query: Query }) {
         </label>
       </div>
       {checked !== undefined && <Review checked={checked} state={state} />}
-      <Download query={query} state={state} />
-    </>
+      <div class="file-jobs">
+        <Download query={query} state={state} />
+        <CompleteYear state={state} />
+      </div>
+    </ConsolePage>
   );
-}
-
-function toTitle({ doing, checked, saved, isUndone }: FilesState): string {
-  if (doing === 'check') return 'Reading the file';
-  if (checked === undefined) return 'Update plans from a file';
-  if (saved !== undefined && doing === undefined)
-    return `${count(saved.saved, 'plan')} ${isUndone ? 'undone' : 'saved'}`;
-  if (checked.writes === 0)
-    return checked.declarations.length === 0 ? 'Nothing would change' : 'No plan would change';
-  const added = checked.plans.filter(({ kind }) => kind === 'new').length;
-  const withdrawn = checked.plans.filter(({ kind }) => kind === 'deleted').length;
-  const changed = checked.writes - added - withdrawn;
-  const parts = [
-    changed > 0 && `${count(changed, 'plan')} would change`,
-    added > 0 && `${count(added, 'plan')} would be added`,
-    withdrawn > 0 && `${count(withdrawn, 'plan')} would be withdrawn`,
-  ];
-  return parts.filter(Boolean).join(', ');
-}
-
-function toStatus({ doing, progress = 0, checked, saved, error }: FilesState): string {
-  if (doing === 'check') return `${count(progress, 'plan')} checked so far.`;
-  if (doing === 'download') return `${count(progress, 'plan')} loaded so far.`;
-  if (doing === 'undo') return `${count(progress, 'plan')} undone so far.`;
-  if (doing === 'save') return `Saving: ${progress} of ${count(checked?.writes ?? 0, 'plan')}.`;
-  if (checked === undefined) return 'You can review the changes before anything is saved.';
-  if (saved === undefined) return `Unchanged: ${count(checked.unchanged, 'plan')}.`;
-  const refused =
-    saved.refused.length > 0 ? `Not saved: ${count(saved.refused.length, 'plan')} (see below). ` : '';
-  // After an error, some of the remaining plans may have been saved anyway.
-  const most = error === undefined ? '' : 'at most ';
-  if (saved.left > 0) return `${refused}Remaining: ${most}${count(saved.left, 'plan')}.`;
-  return refused + (saved.isComplete ? 'All done.' : 'The market is not declared yet.');
 }
 
 function Failure({ state: { error, isSignedOut, saved } }: { readonly state: FilesState }) {
@@ -122,9 +92,9 @@ function Failure({ state: { error, isSignedOut, saved } }: { readonly state: Fil
         </p>
       )}
       <ul>
-        {saved?.refused.map(({ label, reason }) => (
-          <li key={label}>
-            <b>{label}</b> {reason}
+        {saved?.refused.map(({ objectId, name, reason }) => (
+          <li key={objectId}>
+            <PlanLink objectId={objectId} name={name} /> {reason}
           </li>
         ))}
       </ul>
@@ -152,6 +122,7 @@ function Download({ query, state }: { readonly query: Query; readonly state: Fil
         {words !== '' && <a href="#view=files">All plans</a>}{' '}
         <Link to={{ view: '', list: 'all' }}>Choose others</Link>
       </p>
+      <p class="soft">The workbook has every variant. Edit one of 00, 01, and 03, and the others follow.</p>
       <Loaded of={found}>
         {({ total = 0 }) => (
           <button
@@ -159,7 +130,7 @@ function Download({ query, state }: { readonly query: Query; readonly state: Fil
             disabled={total === 0 || state.doing !== undefined}
             onClick={() => download(list)}
           >
-            Download {count(total, 'plan')}
+            Download {count(total, ids.length > 0 || 'variant' in search ? 'plan' : 'variant')}
           </button>
         )}
       </Loaded>

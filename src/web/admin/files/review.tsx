@@ -1,33 +1,36 @@
-import type { ComponentChildren } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
 import { count } from '../../../lib/count.ts';
+import type { ReviewedPlan } from '../../../plan-files/review/review-plan.ts';
 import { Long } from '../../ui/long.tsx';
 import { Changed } from '../../ui/parts.tsx';
-import type { Checked, CheckedPlan } from '../../ui/worker/tasks.ts';
-import { check, type FilesState, isSaving, save, stop, undo } from './session.ts';
+import type { Checked } from '../../ui/worker/check.ts';
+import { Apply } from './apply.tsx';
+import { CheckAgain } from './check-again.tsx';
+import { Checks, Credits } from './checks.tsx';
+import { InVariants, PlanLink } from './plan-parts.tsx';
+import type { FilesState } from './session.ts';
+import { explainNoChange } from './status.ts';
 
 /** What files would change, what they would not, and the buttons to apply it. */
 export function Review({ checked, state }: { readonly checked: Checked; readonly state: FilesState }) {
   const { plans, cells, gaps, differences, notes, declarations } = checked;
-  const written = plans.filter(({ kind }) => kind === 'new' || kind === 'changed' || kind === 'deleted');
+  const written = plans.filter(({ writes }) => writes > 0);
   const noted = plans.filter((plan) => plan.notes.length > 0);
+  const hasEffect = checked.writes + declarations.length > 0;
   if (checked.refusal !== undefined) return <Refusal text={checked.refusal} state={state} />;
   return (
     <>
       {/* Ids and file names can be wider than a phone. */}
-      <div class="two" style={{ overflowWrap: 'anywhere' }}>
-        <section class="card part" aria-labelledby="what">
-          <h2 id="what">{state.saved === undefined ? 'What would change' : 'What changed'}</h2>
-          {written.length === 0 && (
-            <p>
-              {plans.length === 0
-                ? 'Nothing. The stored plans already match the file.'
-                : 'Nothing. The differences in the file could not be applied.'}
-            </p>
-          )}
-          <Long of={written}>{(plan) => <PlanChanges key={plan.objectId} plan={plan} />}</Long>
-        </section>
+      <div class="two file-review" style={{ overflowWrap: 'anywhere' }}>
         <div>
+          {written.length > 0 && !state.isUndone && <Checks plans={written} />}
+          <section class="card part" aria-labelledby="what">
+            <h2 id="what">{state.saved === undefined ? 'What would change' : 'What the file changes'}</h2>
+            {written.length === 0 && <p>{explainNoChange(checked, state)}</p>}
+            <Long of={written}>{(plan) => <PlanChanges key={plan.objectId} plan={plan} />}</Long>
+          </section>
+        </div>
+        <div>
+          {hasEffect && !state.isUndone && <Credits checked={checked} state={state} />}
           {noted.length > 0 && <NotApplied plans={noted} state={state} />}
           {cells.length > 0 && (
             <section class="card part side note" aria-labelledby="cells">
@@ -44,7 +47,7 @@ export function Review({ checked, state }: { readonly checked: Checked; readonly
           )}
           {gaps.length > 0 && (
             <section class="card part side note" aria-labelledby="gaps">
-              <h2 id="gaps">Missing from the files</h2>
+              <h2 id="gaps">Left out or missing</h2>
               <ul>
                 <Long of={gaps}>{(gap) => <li key={gap}>{gap}</li>}</Long>
               </ul>
@@ -64,40 +67,61 @@ export function Review({ checked, state }: { readonly checked: Checked; readonly
           )}
         </div>
       </div>
-      {checked.writes + declarations.length > 0 && <Apply state={state} writes={checked.writes} />}
+      {hasEffect && <Apply checked={checked} state={state} />}
     </>
   );
 }
 
-function PlanChanges({ plan: { objectId, name, kind, changes } }: { readonly plan: CheckedPlan }) {
+const maxLines = 8;
+
+function PlanChanges({ plan }: { readonly plan: ReviewedPlan }) {
+  const { kind, writes, changes, remarks } = plan;
+  const about = [
+    kind === 'new' && 'new',
+    kind === 'deleted' && 'withdrawn',
+    writes > 1 && count(writes, 'variant'),
+  ];
+  const list = (lines: ReviewedPlan['changes']) => (
+    <ul class="lines">
+      {lines.map((line) => (
+        <li key={`${line.name} ${line.objectIds}`}>
+          <p>
+            <span>
+              {line.name} <InVariants of={line.objectIds} />
+            </span>{' '}
+            <span>
+              <Changed line={line} />
+            </span>
+          </p>
+        </li>
+      ))}
+    </ul>
+  );
   return (
     <>
-      <h3 class="row">
-        {name} {kind === 'new' && <small>new</small>}
-        {kind === 'deleted' && <small>withdrawn</small>}
+      <h3>
+        <PlanLink {...plan} /> <small>{about.filter(Boolean).join(', ')}</small>
       </h3>
-      <ul class="lines">
-        {changes.map((change) => (
-          <li key={`${objectId} ${change.name}`}>
-            <p>
-              <span>{change.name}</span>{' '}
-              <span>
-                <Changed line={change} />
-              </span>
-            </p>
-          </li>
-        ))}
-      </ul>
+      {remarks.length > 0 && <p class="soft">{remarks.map(toSentence).join(' ')}</p>}
+      {list(changes.slice(0, maxLines))}
+      {changes.length > maxLines && (
+        <details>
+          <summary>{changes.length - maxLines} more</summary>
+          {list(changes.slice(maxLines))}
+        </details>
+      )}
     </>
   );
 }
+
+const toSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 
 /** Lists what will not be applied. The user can choose other rules and preview again. */
 function NotApplied({
   plans,
   state,
 }: {
-  readonly plans: readonly CheckedPlan[];
+  readonly plans: readonly ReviewedPlan[];
   readonly state: FilesState;
 }) {
   const remedies = new Set(plans.flatMap(({ notes }) => notes.map(({ remedy }) => remedy)));
@@ -108,7 +132,12 @@ function NotApplied({
         <Long of={plans}>
           {({ objectId, name, notes }) => (
             <li key={objectId}>
-              <b>{name}</b> {notes.map(({ text }) => `${text}.`).join(' ')}
+              <PlanLink objectId={objectId} name={name} />
+              {notes.map(({ text, objectIds }) => (
+                <p key={text}>
+                  {toSentence(text)} <InVariants of={objectIds} />
+                </p>
+              ))}
             </li>
           )}
         </Long>
@@ -174,74 +203,10 @@ function Markets({ checked, state }: { readonly checked: Checked; readonly state
       <ul>
         <Long of={checked.declarations}>{(text) => <li key={text}>{text}.</li>}</Long>
       </ul>
-      {checked.declaresWholeMarket && (
+      {checked.declaresWholeMarket && state.rules.completes.length === 0 && (
         <CheckAgain state={state} with={{ isExtract: true }}>
           This is only an extract
         </CheckAgain>
-      )}
-    </section>
-  );
-}
-
-/** A button that shows what the files would change by other rules, as long as nothing is saved. */
-function CheckAgain(props: {
-  readonly state: FilesState;
-  readonly with: Partial<FilesState['rules']>;
-  readonly children: ComponentChildren;
-}) {
-  const { files, rules, doing, saved } = props.state;
-  if (doing !== undefined || saved !== undefined) return null;
-  return (
-    <button type="button" onClick={() => check(files, { ...rules, ...props.with })}>
-      {props.children}
-    </button>
-  );
-}
-
-/** Ignores the second half of a double click, which was meant for the button that was there before. */
-const once =
-  (act: () => void) =>
-  ({ detail }: MouseEvent): void => {
-    if (detail < 2) act();
-  };
-
-function Apply({ state, writes }: { readonly state: FilesState; readonly writes: number }) {
-  const { files, rules, doing, progress = 0, saved, isUndone, error } = state;
-  const isStarted = saved !== undefined;
-  const bar = useRef<HTMLElement>(null);
-  // The button that had the focus is gone.
-  useEffect(() => {
-    if (document.activeElement === document.body) bar.current?.focus();
-  }, [doing]);
-  return (
-    <section class="bar card row" aria-label="Apply" ref={bar} tabIndex={-1}>
-      {isSaving(state) ? (
-        <>
-          <progress aria-label="Saved plans" max={writes} value={progress} />
-          <button type="button" onClick={once(stop)}>
-            Stop
-          </button>
-        </>
-      ) : (
-        <>
-          {!isStarted && <span class="wide">Nothing has been saved yet. You can undo after you apply.</span>}
-          {(!isStarted || !saved.isComplete) && (
-            <button type="button" class="go push" disabled={doing !== undefined} onClick={save}>
-              {isStarted ? 'Continue' : writes === 0 ? 'Apply' : `Apply to ${count(writes, 'plan')}`}
-            </button>
-          )}
-          {/* No Undo after an error, because it is then unknown which plans were saved. */}
-          {isStarted && !isUndone && (saved.saved > 0 || writes === 0) && error === undefined && (
-            <button type="button" class="push" disabled={doing !== undefined} onClick={once(undo)}>
-              Undo
-            </button>
-          )}
-          {isUndone && saved?.isComplete && (
-            <button type="button" class="push" onClick={() => check(files, rules)}>
-              Check the file again
-            </button>
-          )}
-        </>
       )}
     </section>
   );

@@ -1,26 +1,30 @@
 import { notLoaded, saveFile, startWorker, toRequest } from '../../ui/worker/ask.ts';
-import type { Checked, Downloaded, Response, Tasks } from '../../ui/worker/tasks.ts';
+import type { Checked, CheckRules } from '../../ui/worker/check.ts';
+import type { Downloaded } from '../../ui/worker/download.ts';
+import type { Response, Tasks } from '../../ui/worker/tasks.ts';
 import type { Saved } from '../../ui/worker/writes.ts';
 import { useCurrent } from '../../use-current.ts';
 
-type Rules = Omit<Parameters<Tasks['check']>[0], 'files'>;
-
-const defaultRules: Rules = {
+const defaultRules: CheckRules = {
   overwrites: false,
   removesMissing: false,
   isExtract: false,
   isConfirmed: false,
+  completes: [],
 };
 
 /** The progress of an import. It belongs to the page rather than a view, so it survives navigation. */
 export interface FilesState {
   readonly files: readonly File[];
-  readonly rules: Rules;
+  readonly rules: CheckRules;
   readonly doing?: keyof Tasks | undefined;
-  /** How many plans were checked or saved so far. */
+  /** How many variants were read, or plans saved, so far. */
   readonly progress?: number;
   readonly checked?: Checked;
   readonly saved?: Saved | undefined;
+  /** The name of the change set. */
+  readonly reason?: string;
+  /** Whether `saved` is about the undo. */
   readonly isUndone?: boolean;
   readonly downloaded?: Downloaded;
   readonly error?: string | undefined;
@@ -82,13 +86,17 @@ function end(): void {
 
 /** Previews what files would change. Does nothing while a save is running. */
 export function check(files: readonly File[], rules = defaultRules): void {
-  if (files.length === 0 || isSaving()) return;
+  if (files.length + rules.completes.length === 0 || isSaving()) return;
   end();
   update({ files, rules });
-  run('check', { files, ...rules }, (checked) => ({ checked }));
+  run('check', { files, rules }, (checked) => ({ checked }));
 }
 
-export const save = (): void => run('save', {}, (saved) => ({ saved }));
+/** Previews the declaration that the stored plans are a whole market. */
+export const declareComplete = (market: CheckRules['completes'][number]): void =>
+  check([], { ...defaultRules, completes: [market] });
+
+export const save = (reason: string): void => run('save', { reason }, (saved) => ({ saved, reason }));
 export const undo = (): void => run('undo', {}, (saved) => ({ saved, isUndone: true }));
 export const stop = (): void => worker?.postMessage('stop');
 

@@ -1,10 +1,11 @@
 import { canonical } from '../../../json/canonical.ts';
-import { readReason } from '../../../lib/describe-problem.ts';
+import { describeProblem, readReason } from '../../../lib/describe-problem.ts';
 import { ExplainedError } from '../../../lib/explained-error.ts';
-import { fetchWithRetries, resendStatuses } from '../../../lib/fetch-with-retries.ts';
+import { fetchWithRetries } from '../../../lib/fetch-with-retries.ts';
 import type { Plan } from '../../../plan/types.ts';
-import type { StoredPlans } from '../../../plan-files/decision.ts';
-import { type Declaration, type MarketName, toMarketPath } from '../../../plan-files/declarations.ts';
+import type { Send } from '../../../plan-files/change-sets/history.ts';
+import { type MarketName, toMarketPath } from '../../../plan-files/declarations.ts';
+import type { ReviewStore } from '../../../plan-files/review/review-plan.ts';
 import { Revisions, toPlanPath } from '../../../plan-files/revisions.ts';
 import type { components } from '../../../routes/generated/types.ts';
 import { type Claims, readClaims } from '../../claims.ts';
@@ -16,6 +17,8 @@ export class SignedOutError extends ExplainedError {}
 
 /** Reads the revision in an entity tag. */
 export const toRevision = (etag: string | null | undefined): number => Number(etag?.replaceAll(/\D/g, ''));
+
+const refusals = [400, 403, 404, 409, 412, 413, 422];
 
 /** The API, with tokens that cannot be renewed. */
 export class FilesApi {
@@ -67,48 +70,30 @@ export class FilesApi {
     return (await this.request(path, read, init, expected)).body;
   }
 
-  async declare({ market, body }: Declaration): Promise<void> {
+  readonly send: Send = (method, path, body, headers) => {
+    const json = body === undefined ? {} : { 'content-type': 'application/json' };
     const init = {
-      method: 'PATCH',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify(body),
+      method,
+      headers: { ...json, ...headers },
+      ...(body !== undefined && { body: JSON.stringify(body) }),
     };
-    await this.request(toMarketPath(market), async ({ ok }) => ok, init, []);
-  }
+    // Reads the body here, so that the request is repeated if it arrives only in part.
+    const read = async (response: Response) =>
+      new Response(response.status === 204 ? null : await response.blob(), response);
+    return this.request(path, read, init, refusals);
+  };
 
-  /**
-   * Writes lines. Lines that were written before are `unchanged`.
-   *
-   * @param isStrict whether the API refuses what is probably a mistake, such as a plan that ends before it begins
-   */
-  async import(
-    lines: readonly string[],
-    isStrict: boolean,
-    reason?: string,
-  ): Promise<readonly Schemas['ImportLine'][]> {
-    const read = async (response: Response) => {
-      const texts = (await response.text()).split('\n').filter(Boolean);
-      const answers = texts.map((text) => JSON.parse(text) as Schemas['ImportLine']);
-      if (answers.at(-1)?.status === 401) throw new SignedOutError('You are signed out.');
-      const isWhole =
-        answers.length === lines.length &&
-        answers.every(({ line, status }, index) => line === index + 1 && !resendStatuses.includes(status));
-      return isWhole ? answers : undefined;
-    };
-    return await this.request('/v1/imports?existing=replace', read, {
-      method: 'POST',
-      headers: {
-        'content-type': 'application/x-ndjson',
-        ...(isStrict && { prefer: 'handling=strict' }),
-        ...(reason && { 'change-reason': reason }),
-      },
-      body: lines.join('\n'),
-    });
+  /** Returns why the API would not take a value as a plan; undefined if it would. */
+  async findFault(value: unknown): Promise<string | undefined> {
+    const response = await this.send('POST', '/v1/plans?isDryRun=true', value, { prefer: 'handling=strict' });
+    return response.ok
+      ? undefined
+      : describeProblem(await response.json().catch(() => null), response.status);
   }
 }
 
 /** Reads only the plans that a file has. */
-export class SinglePlans implements StoredPlans {
+export class SinglePlans implements ReviewStore {
   readonly #api: FilesApi;
   readonly #org: string;
   #token: string | undefined;
@@ -126,8 +111,8 @@ export class SinglePlans implements StoredPlans {
 
   readonly isReadable = async () => true;
 
-  async find(objectId: string, plan: Plan | undefined) {
-    const found = await this.#api.request(
+  #read(objectId: string) {
+    return this.#api.request(
       toPlanPath(objectId),
       async (response) => ({
         revision: toRevision(response.headers.get('etag')),
@@ -137,6 +122,15 @@ export class SinglePlans implements StoredPlans {
       // A 400 means an invalid ID, which the import itself will report.
       [400, 404],
     );
+  }
+
+  async readCurrent(objectId: string) {
+    const { stored, revision } = await this.#read(objectId);
+    return stored === undefined ? undefined : { plan: JSON.parse(stored) as Plan, revision };
+  }
+
+  async find(objectId: string, plan: Plan | undefined) {
+    const found = await this.#read(objectId);
     if (found.stored === undefined) return undefined;
     return { revision: found.revision, isSame: plan !== undefined && found.stored === canonical(plan) };
   }
@@ -150,8 +144,9 @@ export class SinglePlans implements StoredPlans {
   }
 
   async readDeclaration(market: MarketName) {
+    const path = `${toMarketPath(market)}&hasOptionalPlans=true`;
     // A 400 means that no market can have this name.
-    return (await this.#api.get<Schemas['MarketDeclaration']>(toMarketPath(market), {}, [400, 404])) ?? {};
+    return (await this.#api.get<Schemas['MarketDeclaration']>(path, {}, [400, 404])) ?? {};
   }
 
   async #list(filters: Readonly<Record<string, string>>): Promise<string[]> {

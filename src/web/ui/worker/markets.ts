@@ -22,18 +22,24 @@ export async function compareMarkets(
   // Includes withdrawals that no declaration follows: importing a table clears a market's sources for good.
   for (const declaration of [...declarations, ...withdrawals.filter((each) => !declared.has(toKey(each)))]) {
     const { market, body } = declaration;
-    const stored = (await api.get<MarketDeclaration>(toMarketPath(market))) ?? {};
+    const stored = (await api.get<MarketDeclaration>(`${toMarketPath(market)}&hasOptionalPlans=true`)) ?? {};
     const parts = Object.keys(body) as (keyof MarketDeclaration)[];
     const before = Object.fromEntries(parts.map((part) => [part, stored[part] ?? []]));
     if (!withdrawn.has(toKey(declaration)) && canonical(before) === canonical(body)) continue;
     if (declared.has(toKey(declaration))) changed.push(declaration);
+    // Declaring a plan takes it off the optional ones.
+    const optional = body.benchmarkPlans && { optionalPlans: stored.optionalPlans ?? [] };
     // The former sources hold only if all plans are restored.
-    former.push({ market, body: before, ...(body.sources && { ifRefused: toSourceWithdrawal(market) }) });
+    former.push({
+      market,
+      body: { ...before, ...optional },
+      ...(body.sources && { ifRefused: toSourceWithdrawal(market) }),
+    });
   }
   const benchmarks = withdrawals.filter(({ body }) => body.sources === undefined);
   const sources = changed.flatMap(({ market, body }) => (body.sources ? toSourceWithdrawal(market) : []));
   return {
-    apply: { before: withdrawals, after: changed },
+    apply: { before: [...withdrawals], after: changed },
     undo: { before: [...benchmarks, ...sources], after: former },
   };
 }

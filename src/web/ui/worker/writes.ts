@@ -1,24 +1,20 @@
-import type { Plan } from '../../../plan/types.ts';
-import { type Declaration, settle } from '../../../plan-files/declarations.ts';
+/** Applies a review as one change set, in transactions that keep a plan's variants together, and undoes it. */
+import { toShownId } from '../../../plan/id.ts';
+import { describeConflict } from '../../../plan-files/change-sets/describe.ts';
+import { listWrites, type Send, toFailure, type Written } from '../../../plan-files/change-sets/history.ts';
+import { newId, toChangeHeaders } from '../../../plan-files/change-sets/names.ts';
+import { Undo, type UndoResult } from '../../../plan-files/change-sets/undo.ts';
+import { type Declaration, settle, toMarketPath } from '../../../plan-files/declarations.ts';
+import type { PlanWrites } from '../../../plan-files/review/review.ts';
 import type { components } from '../../../routes/generated/types.ts';
-import { type FilesApi, toRevision } from './api.ts';
 
-/** A plan to write, and what it replaces. */
-export interface Write {
-  readonly objectId: string;
-  readonly label: string;
-  /** The revision that it replaces; 0 if the plan must be new. */
-  readonly revision: number;
-  /** Undefined to delete the plan. */
-  readonly plan: Plan | undefined;
-  readonly former: Plan | undefined;
-}
+type Schemas = components['schemas'];
 
-/** What was written, and what was not. */
+/** How many plans were written or undone, each in all its variants. */
 export interface Saved {
   readonly saved: number;
-  readonly refused: readonly { readonly label: string; readonly reason: string }[];
-  /** How many plans were not tried, because the user stopped the save. */
+  readonly refused: readonly { readonly objectId: string; readonly name: string; readonly reason: string }[];
+  /** Not tried, or without an answer. */
   readonly left: number;
   /** Whether the markets are declared, too. */
   readonly isComplete: boolean;
@@ -26,139 +22,184 @@ export interface Saved {
 
 /** What is sent about markets before the plans, and after them. */
 export interface MarketWrites {
-  readonly before: readonly Declaration[];
-  readonly after: readonly Declaration[];
+  readonly before: Declaration[];
+  readonly after: Declaration[];
 }
 
-/** Less than the API processes at a time, because the answers are read only after a whole batch was sent. */
-const maxBatch = { writes: 100, length: 1_000_000 };
-
-/** Writes that wait in batches. These are blobs, which a browser may keep on the disk. */
-export class Writes {
-  readonly #batches: Blob[] = [];
-  #open: string[] = [];
-  #length = 0;
-  /** What the history gives as the reason for them. */
-  readonly reason: string | undefined;
-  count = 0;
-
-  constructor(reason?: string) {
-    this.reason = reason;
-  }
-
-  add(write: Write): void {
-    const text = JSON.stringify(write);
-    if (this.#open.length === maxBatch.writes || this.#length + text.length > maxBatch.length) this.#close();
-    this.#open.push(text);
-    this.#length += text.length;
-    this.count++;
-  }
-
-  #close(): void {
-    if (this.#open.length > 0) this.#batches.push(new Blob([this.#open.join('\n')]));
-    this.#open = [];
-    this.#length = 0;
-  }
-
-  /** Returns the first batch. It stays until `remove`, so that it can be sent again. */
-  async first(): Promise<readonly Write[]> {
-    this.#close();
-    const text = await this.#batches[0]?.text();
-    return text === undefined ? [] : text.split('\n').map((line) => JSON.parse(line) as Write);
-  }
-
-  remove(): void {
-    this.#batches.shift();
-  }
+export interface Progress {
+  readonly onProgress: (plans: number) => void;
+  /** Stops after the current transaction. */
+  readonly signal: AbortSignal;
 }
 
-/** Writes plans to the API, and collects the writes that undo that. */
-export class Saving {
-  readonly #api: FilesApi;
-  readonly #writes: Writes;
-  readonly #isStrict: boolean;
-  readonly #before: Declaration[];
-  readonly #after: Declaration[];
-  readonly #refused: Saved['refused'][number][] = [];
-  readonly #refusedIds: string[] = [];
-  readonly undo: Writes;
+/** A transaction that is sent again has the same key, and so applies once. */
+interface Batch {
+  readonly key: string;
+  readonly plans: readonly PlanWrites[];
+}
+
+/** Half the size that the API takes, so that few transactions exceed its limit on objects. */
+const maxBatch = { writes: 50, length: 1_000_000 };
+
+const toBatch = (plans: readonly PlanWrites[]): Batch[] =>
+  plans.length === 0 ? [] : [{ key: newId(), plans }];
+
+function toBatches(plans: readonly PlanWrites[]): Batch[] {
+  const groups: PlanWrites[][] = [];
+  let [writes, length] = [0, 0];
+  for (const plan of plans) {
+    const open = groups.at(-1);
+    [writes, length] = [writes + plan.objectIds.length, length + plan.length];
+    if (open?.[0]?.org === plan.org && writes <= maxBatch.writes && length <= maxBatch.length)
+      open.push(plan);
+    else {
+      groups.push([plan]);
+      [writes, length] = [plan.objectIds.length, plan.length];
+    }
+  }
+  return groups.flatMap(toBatch);
+}
+
+/** After an error or a stop, `apply` and `undo` continue when they are called again. */
+export class Import {
+  readonly #changeSet = newId();
+  readonly #plans: readonly PlanWrites[];
+  readonly #markets: { readonly apply: MarketWrites; readonly undo: MarketWrites };
+  readonly #batches: Batch[];
+  readonly #refused = new Map<PlanWrites, string>();
   #saved = 0;
-  #running: Promise<Saved> | undefined;
-  isStopped = false;
+  /** The `Change-Token` of the last transaction. */
+  #token: string | null = null;
+  #isUndoing = false;
+  /** Undefined until the change set is read. */
+  #undo: Undo | undefined;
+  /** The plans that the change set has. */
+  #written: readonly PlanWrites[] | undefined;
 
-  /** @param isStrict as in `FilesApi.import`. False for an undo, which must be able to restore anything that was stored. */
   constructor(
-    api: FilesApi,
-    writes: Writes,
-    isStrict: boolean,
-    markets: MarketWrites = { before: [], after: [] },
+    plans: readonly PlanWrites[],
+    markets: { readonly apply: MarketWrites; readonly undo: MarketWrites },
   ) {
-    this.#api = api;
-    this.#writes = writes;
-    this.undo = new Writes(writes.reason);
-    this.#isStrict = isStrict;
-    this.#before = [...markets.before];
-    this.#after = [...markets.after];
+    this.#plans = plans;
+    this.#markets = markets;
+    this.#batches = toBatches(plans);
   }
 
-  /** Writes what is left. Called again meanwhile, it returns the same result. */
-  run(onSaved: (count: number) => void): Promise<Saved> {
-    this.isStopped = false;
-    this.#running ??= this.#run(onSaved).finally(() => {
-      this.#running = undefined;
-    });
-    return this.#running;
-  }
-
-  async #run(onSaved: (count: number) => void): Promise<Saved> {
-    await this.#declare(this.#before);
-    while (!this.isStopped) {
-      const batch = await this.#writes.first();
-      if (batch.length === 0) {
-        await this.#declare(this.#after);
-        break;
-      }
-      const answers = await this.#api.import(batch.map(toLine), this.#isStrict, this.#writes.reason);
-      this.#writes.remove();
-      for (const [index, write] of batch.entries()) {
-        const answer = answers[index];
-        if (answer === undefined || 'problem' in answer) this.#refuse(write, answer?.problem);
-        else {
-          const revision = 'etag' in answer ? toRevision(answer.etag) : 0;
-          this.undo.add({ ...write, revision, plan: write.former, former: write.plan });
-          this.#saved++;
-        }
-      }
-      onSaved(this.#saved);
+  async apply(send: Send, name: string, { onProgress, signal }: Progress): Promise<void> {
+    await declare(send, this.#markets.apply.before, []);
+    for (let [batch] = this.#batches; batch !== undefined; [batch] = this.#batches) {
+      if (signal.aborted) return;
+      this.#batches.splice(0, 1, ...(await this.#write(send, name, batch)));
+      onProgress(this.#saved);
     }
-    return this.result;
+    const refusedIds = [...this.#refused.keys()].flatMap(({ objectIds }) => objectIds);
+    await declare(send, this.#markets.apply.after, refusedIds);
   }
 
-  /** Removes each declaration that was sent, so that `run` can continue after a failure. */
-  async #declare(queue: Declaration[]): Promise<void> {
-    for (const declaration of [...queue]) {
-      await this.#api.declare(settle(declaration, this.#refusedIds));
-      queue.shift();
+  /** Returns what to send instead, if the transaction is refused. */
+  async #write(send: Send, name: string, { key, plans }: Batch): Promise<Batch[]> {
+    const writes = (await Promise.all(plans.map(({ read }) => read()))).flat();
+    const headers = {
+      ...toChangeHeaders(this.#changeSet, name),
+      'idempotency-key': key,
+      // The last one waits for indexing, so that the next search finds the changes.
+      prefer: this.#batches.length > 1 ? 'handling=strict' : 'handling=strict, wait=5',
+    };
+    const response = await send('POST', '/v1/transactions', { updatesBenchmark: true, writes }, headers);
+    if (response.ok) {
+      this.#saved += plans.length;
+      this.#token = response.headers.get('change-token');
+      return [];
     }
+    const failure = await toFailure(response.clone());
+    // A proxy may have replaced the body with anything.
+    const problem = (await response.json().catch(() => null)) as Partial<Schemas['Problem']> | null;
+    for (const { pointer = '', detail } of problem?.errors ?? []) {
+      const [, at, place = ''] = /^\/writes\/(\d+)(\/.*)/.exec(pointer) ?? [];
+      const objectId = writes[Number(at)]?.objectId ?? '';
+      const plan = plans.find(({ objectIds }) => objectIds.includes(objectId));
+      if (plan !== undefined && !this.#refused.has(plan))
+        this.#refused.set(plan, explain(objectId, place, detail));
+    }
+    const others = plans.filter((plan) => !this.#refused.has(plan));
+    if (others.length < plans.length) return toBatch(others);
+    if (response.status !== 413) throw failure;
+    const half = Math.floor(plans.length / 2);
+    if (half > 0) return [...toBatch(plans.slice(0, half)), ...toBatch(plans.slice(half))];
+    for (const plan of plans) this.#refused.set(plan, failure.message);
+    return [];
+  }
+
+  async undo(send: Send, { onProgress, signal }: Progress): Promise<void> {
+    this.#isUndoing = true;
+    if (this.#undo === undefined) {
+      const writes = await this.#listWrites(send);
+      const objectIds = new Set(writes.map(({ objectId }) => objectId));
+      this.#written = this.#plans.filter((plan) => plan.objectIds.some((id) => objectIds.has(id)));
+      this.#undo = new Undo(send, writes);
+    }
+    await declare(send, this.#markets.undo.before, []);
+    const { left, conflicts } = await this.#undo.run(() => onProgress(this.result.saved), signal);
+    if (left > 0) return;
+    await declare(
+      send,
+      this.#markets.undo.after,
+      conflicts.flatMap(({ objectIds }) => objectIds),
+    );
+  }
+
+  async #listWrites(send: Send): Promise<Written[]> {
+    const token = this.#token;
+    if (token === null) return [];
+    // Without the token, a history that lags would list only some of them.
+    const waiting: Send = (method, path) => send(method, path, undefined, { 'change-token': token });
+    return await listWrites(waiting, { changeSet: this.#changeSet });
   }
 
   get result(): Saved {
-    const done = this.#saved + this.#refused.length;
-    const left = this.#writes.count - done;
-    return { saved: this.#saved, refused: this.#refused, left, isComplete: left + this.#after.length === 0 };
+    if (this.#isUndoing) return this.#describeUndo(this.#undo?.result);
+    const refused = [...this.#refused].map(([plan, reason]) => toRefused(plan, reason));
+    const left = this.#plans.length - this.#saved - refused.length;
+    return { saved: this.#saved, refused, left, isComplete: left + this.#markets.apply.after.length === 0 };
   }
 
-  #refuse({ objectId, label }: Write, problem: Partial<components['schemas']['Problem']> = {}): void {
-    const [{ pointer, detail } = {}] = problem.errors ?? [];
-    const reason = changed.some((type) => problem.type === `urn:planbase:problem:${type}`)
-      ? 'Someone changed it in the meantime, so their version was kept.'
-      : [problem.detail ?? problem.title ?? 'It was rejected.', pointer, detail].filter(Boolean).join(' ');
-    this.#refused.push({ label, reason });
-    this.#refusedIds.push(objectId);
+  #describeUndo(result: UndoResult | undefined): Saved {
+    const plans = this.#written;
+    if (result === undefined || plans === undefined)
+      return { saved: 0, refused: [], left: this.#saved, isComplete: false };
+    const refused = result.conflicts.flatMap((conflict) =>
+      plans
+        .filter(({ objectIds }) => objectIds.some((id) => conflict.objectIds.includes(id)))
+        .map((plan) => toRefused(plan, describeConflict(conflict))),
+    );
+    // The undo counts variants. It takes the newest plans first, so the oldest are left.
+    let left = 0;
+    for (let variants = 0; variants < result.left; left++) variants += plans[left]?.objectIds.length ?? 1;
+    const isComplete = left + this.#markets.undo.after.length === 0;
+    return { saved: plans.length - refused.length - left, refused, left, isComplete };
   }
 }
 
-const changed = ['precondition-failed', 'already-exists', 'not-found'];
+const toRefused = ({ name, objectIds: [objectId = ''] }: PlanWrites, reason: string) => ({
+  objectId,
+  name,
+  reason,
+});
 
-const toLine = ({ objectId, revision, plan }: Write): string =>
-  JSON.stringify(plan === undefined ? { revision, delete: objectId } : { revision, plan });
+/** @param place of the fault within a write */
+function explain(objectId: string, place: string, detail: string): string {
+  if (place === '/revision')
+    return 'Someone changed it in the meantime, so their version was kept in all variants.';
+  const property = /^\/plan\/(.+)/.exec(place)?.[1];
+  return `${toShownId(objectId)}: ${property === undefined ? detail : `${property} ${detail}.`}`;
+}
+
+/** Removes each declaration that was sent, so that the rest can follow after a failure. */
+async function declare(send: Send, queue: Declaration[], refusedIds: readonly string[]): Promise<void> {
+  for (const declaration of [...queue]) {
+    const { market, body } = settle(declaration, refusedIds);
+    const response = await send('PATCH', toMarketPath(market), body);
+    if (!response.ok) throw await toFailure(response);
+    queue.shift();
+  }
+}
