@@ -150,7 +150,12 @@ module.exports = {
     never('commands-are-on-top', '^src/(?!commands/|main\\.ts)', '^src/(commands/|main\\.ts)'),
     never('roles-are-below-commands', '^src/(?!commands/|roles/)', '^src/roles/'),
     never('markets-are-below-handlers', '^src/markets/', '^src/(handlers|relay|consumers)/'),
-    never('clients-know-no-engine', `^src/(${readers}|web)/`, '^src/(handlers|store|es|markets)/'),
+    // The generated tree of a plan's objects only restates the contract.
+    never(
+      'clients-know-no-engine',
+      `^src/(${readers}|web)/`,
+      '^src/(handlers|store|es(?!/generated/tree\\.ts$)|markets)/',
+    ),
     never(
       'quoting-is-pure',
       '^src/quoting/',

@@ -4,6 +4,8 @@ import shared from './admin/console/console.css' with { type: 'text' };
 import files from './admin/files/files.css' with { type: 'text' };
 import { Files } from './admin/files/files.tsx';
 import { OperationsView } from './admin/operations/view.tsx';
+import queries from './admin/query/query.css' with { type: 'text' };
+import { QueryView } from './admin/query/view.tsx';
 import search from './admin/search/search.css' with { type: 'text' };
 import { SearchView } from './admin/search/view.tsx';
 import { SheetView } from './admin/sheet/view.tsx';
@@ -16,11 +18,14 @@ import census from './broker/census/census.css' with { type: 'text' };
 import { CensusView } from './broker/census/census-view.tsx';
 import spreadsheet from './broker/spreadsheet/spreadsheet.css' with { type: 'text' };
 import { DownloadButton } from './ui/download.tsx';
+import table from './ui/table.css' with { type: 'text' };
 import type { Components } from './ui/view-components.ts';
 
 // These styles come with this script, because every shopper loads `style.css`. They follow it, in this order.
 const styles = new CSSStyleSheet();
-styles.replaceSync([shared, files, search, position, spreadsheet, book, census, proposal].join(''));
+styles.replaceSync(
+  [shared, files, search, queries, table, position, spreadsheet, book, census, proposal].join(''),
+);
 document.adoptedStyleSheets = [...document.adoptedStyleSheets, styles];
 
 export const components: Components<'tools'> = {
@@ -40,5 +45,6 @@ export const components: Components<'tools'> = {
   census: CensusView,
   position: PositionView,
   files: Files,
+  query: QueryView,
   follow: OperationsView,
 };

@@ -52,6 +52,7 @@ export const views = {
     label: 'Files',
     open: (query) => toQuery({ view: 'files', list: 'all', plan: '', compare: '' }, query),
   },
+  query: { script: 'tools', audience: 'staff', label: 'Query' },
   follow: { script: 'tools', audience: 'staff', label: 'Operations', scope: 'plans:admin' },
 } as const satisfies Record<string, View>;
 

@@ -13,9 +13,21 @@ afterAll(close);
 
 const row = (name: string) => page.getByRole('row').filter({ hasText: name });
 const heading = (name: string | RegExp) => page.getByRole('heading', { name });
+const counted = (plans: string) =>
+  page
+    .getByRole('status')
+    .getByText(new RegExp(`^${plans}\\b`))
+    .waitFor();
+const chip = (name: string) => page.locator('summary', { hasText: name });
+const box = page.getByLabel('Search by plan');
 const open = (query: string) => page.goto(`${api}/explore?${query}`);
 const harris = 'list=all&county=48201&planYear=2026';
 const gold = `${org}:LHT-100:2026`;
+
+async function search(text: string): Promise<void> {
+  await box.fill(text);
+  await box.press('Enter');
+}
 
 test('signs in, and returns to the link that was opened, with its income', async () => {
   await open('county=48201&age=40&planYear=2026&metalLevel=Silver#income=30000');
@@ -35,17 +47,24 @@ test('asks for the ZIP code where it matters', async () => {
 
 test('searches all plans by service, with a keyboard alone', async () => {
   await open(harris);
-  await tabTo(page, page.getByLabel('Service, plan or insurer'));
+  await tabTo(page, box);
   await page.keyboard.type('primry care');
   await page.keyboard.press('Enter');
   await page.getByText('We read “primry care” as Primary care visit').waitFor();
-  await heading('5 plans in Harris County, TX').waitFor();
+  await counted('5 plans');
+  await tabTo(page, chip('Metal level'));
+  await page.keyboard.press('Enter');
   await tabTo(page, page.getByLabel(/^Silver/));
   await page.keyboard.press('Space');
-  await heading('2 plans').waitFor();
+  await counted('2 plans');
   expect(await page.title()).toBe('Primary care visit, Harris County, TX – Planbase');
   expect(await row('Cedar Basic Silver').getByRole('cell').allInnerTexts()).toEqual([
     '',
+    'CMT-20',
+    '2026',
+    'Cedar Mutual',
+    'Silver',
+    expect.stringMatching(/^\$\d{3}\.\d\d$/),
     '$4,800',
     '$9,400',
     expect.stringContaining('$40 copay'),
@@ -55,14 +74,19 @@ test('searches all plans by service, with a keyboard alone', async () => {
 
 test('widens a group with each tick, and narrows by the price of the service', async () => {
   await page.getByLabel(/^Gold/).check();
-  await heading('4 plans').waitFor();
+  await counted('4 plans');
+  await chip('More').click();
   await page.getByLabel('Primary care visit: highest copay').fill('30');
   await page.getByLabel('Primary care visit: highest copay').press('Enter');
-  await heading('2 plans').waitFor();
-  await page.getByRole('link', { name: 'Remove the filter Gold' }).click();
-  await heading('1 plan ').waitFor();
+  await counted('2 plans');
+  await chip('Metal level').click();
+  await page.getByLabel(/^Gold/).uncheck();
+  await counted('1 plan');
+  await chip('More').click();
   await page.getByLabel('Primary care visit: deductible does not apply').check();
-  await page.getByRole('link', { name: 'deductible does not apply' }).waitFor();
+  await page.keyboard.press('Escape');
+  await chip('More').getByText('+1').waitFor();
+  expect(await page.getByLabel('Primary care visit: highest copay').isVisible()).toBe(false);
   expect(await row('Larkspur Silver 3500').innerText()).toContain('$30');
 });
 
@@ -71,7 +95,7 @@ test('says which filter leaves no plan, and removes it', async () => {
   await page.getByText('“Platinum”').first().waitFor();
   await expectGoodView(page);
   await page.getByRole('link', { name: 'Remove “Platinum”' }).click();
-  await heading('5 plans').waitFor();
+  await counted('5 plans');
 });
 
 test('finds an insurer and an id, and corrects a typo', async () => {
@@ -81,30 +105,28 @@ test('finds an insurer and an id, and corrects a typo', async () => {
     ['LHT-100', '1 plan'],
     ['PCP', '10 plans'],
   ] as const) {
-    await page.getByLabel('Service, plan or insurer').fill(text);
-    await page.getByRole('button', { name: 'Search' }).click();
-    await heading(found).waitFor();
+    await search(text);
+    await counted(found);
   }
-  await page.getByLabel('Service, plan or insurer').fill('Larkspr');
-  await page.getByRole('button', { name: 'Search' }).click();
+  await search('Larkspr');
   await page.getByText('Nothing matches “Larkspr”, so we searched for larkspur.').waitFor();
-  await heading('3 plans').waitFor();
-  await page.getByLabel('Service, plan or insurer').fill('Ozempic');
-  await page.getByRole('button', { name: 'Search' }).click();
+  await counted('3 plans');
+  await search('Ozempic');
   await heading('No service or plan matches “Ozempic”').waitFor();
   await page.getByText('check the plan’s drug list').waitFor();
 });
 
 test('filters and list agree after a lost connection', async () => {
   await open(harris);
-  await heading('5 plans').waitFor();
+  await counted('5 plans');
+  await chip('Metal level').click();
   await browser.context.setOffline(true);
   await page.getByLabel(/^Gold/).click();
   await page.getByRole('alert').getByText('The list has not changed').waitFor();
   expect(await page.getByLabel(/^Gold/).isChecked()).toBe(false);
   await browser.context.setOffline(false);
   await page.getByRole('link', { name: 'Try again' }).click();
-  await heading('2 plans').waitFor();
+  await counted('2 plans');
   expect(await page.getByLabel(/^Gold/).isChecked()).toBe(true);
   // The browser reports requests that have failed.
   browser.problems.splice(0);
@@ -113,9 +135,8 @@ test('filters and list agree after a lost connection', async () => {
 test('compares plans with each other and with last year', async () => {
   await open(`${harris}&service=primary-care&q=Primary care visit`);
   for (const name of ['Larkspur Gold 500', 'Larkspur Silver 3500', 'Cedar Choice Gold'])
-    await page.getByLabel(`Compare ${name}`).check();
-  await page.getByText('3 of 4 chosen').waitFor();
-  await page.getByRole('link', { name: 'Remove Cedar Choice Gold' }).waitFor();
+    await page.getByLabel(`Select ${name}`).check();
+  await page.getByText('3 selected').waitFor();
   await page.setViewportSize({ width: 1280, height: 900 });
   await page.getByRole('link', { name: 'Compare', exact: true }).click();
   await heading('Compare 3 plans').waitFor();
@@ -145,7 +166,7 @@ test('compares a plan with last year, and prints names and source, but no menus'
   await page.emulateMedia({ media: 'screen' });
 });
 
-test('turns pages forward and back', async () => {
+test('turns pages forward and back, and reverses the order', async () => {
   const issuer = `Pages ${unique()}`;
   const created = await Promise.all(
     Array.from({ length: 21 }, async (_, n) => {
@@ -158,11 +179,38 @@ test('turns pages forward and back', async () => {
   const newest = `${Math.max(...created.map(Number))}`;
   await fetch(`${api}/v1/plans?limit=1`, { headers: { ...headers, 'change-token': newest } });
   await open(`issuer=${issuer}&sort=planName`);
-  await page.getByText('Page 1 of 2').waitFor();
+  await page.getByText('1–20 of 21').waitFor();
   await page.getByRole('link', { name: 'Next' }).click();
   await row('Plan 30').waitFor();
   await page.getByRole('link', { name: 'Previous' }).click();
   await row('Plan 10').waitFor();
+  await page.getByRole('button', { name: 'Plan', exact: true }).click();
+  await page.locator('tbody tr:first-child', { hasText: 'Plan 30' }).waitFor();
+});
+
+test('a variant’s ID finds its plan in one row, also if the plan is sold only off-exchange', async () => {
+  for (const id of ['77701TX0010001-00', '77701TX0010001-01', '77701TX0010001-06', '77701TX0010002-00']) {
+    const plan = {
+      ...planNumber(unique()),
+      objectId: `${org}:${id}:2026`,
+      attributes: { hiosPlanId: id, variant: id.slice(-2) },
+    };
+    const body = JSON.stringify(plan, (key, value) => (key === '_org' ? org : value));
+    const options = { method: 'POST', headers: { ...headers, 'content-type': 'application/json' }, body };
+    const changeToken = (await fetch(`${api}/v1/plans`, options)).headers.get('change-token') ?? '';
+    await fetch(`${api}/v1/plans?limit=1`, { headers: { ...headers, 'change-token': changeToken } });
+  }
+  const listIds = () => page.locator('tbody code').allInnerTexts();
+  await open('list=all&q=77701TX0010001-06');
+  await counted('1 plan');
+  expect(await listIds()).toEqual(['77701TX0010001']);
+  await search('77701TX0010002');
+  await page.getByText('No on-exchange variant matches').waitFor();
+  expect(await listIds()).toEqual(['77701TX0010002-00']);
+  await open('list=all');
+  await page.getByRole('link', { name: 'Off-exchange plans' }).click();
+  await counted('2 plans');
+  expect(await listIds()).toEqual(['77701TX0010001', '77701TX0010002']);
 });
 
 test('signs out, and has sent requests only to the API and the issuer', async () => {

@@ -24,8 +24,8 @@ beforeAll(async () => {
   await signIn(page, org);
 });
 
-/** Presses the button, and returns the rows of each sheet by their column. */
-async function download() {
+/** Presses the button, and returns the file and the rows of each sheet by their column. */
+async function saveWorkbook() {
   const pressed = page.getByRole('button', { name: 'Download (.xlsx)' }).click();
   const [file] = await Promise.all([page.waitForEvent('download'), pressed]);
   const bytes = await Bun.file(await file.path()).bytes();
@@ -36,6 +36,11 @@ async function download() {
       Object.fromEntries(header.map((title, at) => [title, textOf(row[at] ?? '')])),
     );
   }
+  return { sheets, file: { name: file.suggestedFilename(), mimeType: '', buffer: Buffer.from(bytes) } };
+}
+
+async function download() {
+  const { sheets } = await saveWorkbook();
   return { ...sheets, About: Object.fromEntries(sheets.About.map(({ Topic, Detail }) => [Topic, Detail])) };
 }
 
@@ -72,14 +77,14 @@ test('small-group plans are ranked in one quarter, also after a reload', async (
   expect((await readTable())[1]).toContain('Area 10 $633.03 2 of 2');
 });
 
-test('the search is saved in its order, with its filters and all its pages', async () => {
-  await page.goto(`${api}/explore?list=all&variant=all&metalLevel=Silver&planYear=2027&sort=deductible`);
-  await page.getByText('Page 1 of 2').waitFor();
-  const shown = await page.locator('tbody th > a').allInnerTexts();
-  const { Plans, About } = await download();
-  expect(Plans.slice(0, shown.length).map(({ Plan }) => Plan)).toEqual(shown);
-  expect(await page.locator('#count').innerText()).toBe(`${Plans.length} plans`);
-  expect(About).toMatchObject({ Filters: '2027, Silver', 'Sorted by': 'Deductible' });
+test('Plans saves its list with all variants, as a workbook that Files reads back', async () => {
+  await page.goto(`${api}/explore?list=all&q=98101TX0010003&planYear=2027`);
+  const { file, sheets } = await saveWorkbook();
+  const variants = JSON.stringify(sheets).match(/(?<=98101TX0010003-)\d\d/g);
+  expect(new Set(variants).size).toBe(7);
+  await page.getByRole('link', { name: 'Files' }).click();
+  await page.getByLabel('Choose files').setInputFiles(file);
+  await page.getByRole('heading', { name: 'Nothing would change' }).waitFor();
 });
 
 test("the finder's list is saved with the household's premiums", async () => {

@@ -64,7 +64,7 @@ async function undoLatest() {
 
 test('the search shows the ID, and opens all variants with last year’s values', async () => {
   await page.goto(`${api}/explore#list=all&q=98101TX0010003&planYear=2027`);
-  await page.getByRole('row').filter({ hasText: '98101TX0010003-01' }).getByRole('link').click();
+  await page.getByRole('row').filter({ hasText: '98101TX0010003' }).getByRole('link').click();
   await page.getByLabel('Show last year').check();
   await page.getByText('2026: $').first().waitFor();
   expect(await page.getByRole('columnheader').allTextContents()).toEqual([

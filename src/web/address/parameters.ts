@@ -80,6 +80,9 @@ export const parameters = {
   serviceDeductibleMax: choice,
   cursor: choice,
 
+  // Query: the body of a search.
+  request: choice,
+
   // A broker's list. A client's ID says nothing without that browser's storage.
   client: choice,
   group: choice,

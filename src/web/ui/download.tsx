@@ -9,8 +9,6 @@ export function DownloadButton(props: {
   /** Without `.xlsx`. */
   readonly fileName: string;
   readonly toSheets: () => readonly Sheet[] | Promise<readonly Sheet[]>;
-  /** How many rows the workbook will have, if that is not all. */
-  readonly maxRows?: number | undefined;
 }) {
   const [state, setState] = useState<{ readonly isBusy?: boolean; readonly error?: string }>({});
   const download = async () => {
@@ -23,14 +21,10 @@ export function DownloadButton(props: {
       setState({ error: toReason(error) });
     }
   };
-  const label =
-    props.maxRows === undefined
-      ? t('Download (.xlsx)')
-      : `Download first ${props.maxRows.toLocaleString('en-US')} (.xlsx)`;
   return (
     <>
       <button class="chip" type="button" aria-disabled={state.isBusy} onClick={download}>
-        {state.isBusy ? t('Preparing…') : label}
+        {state.isBusy ? t('Preparing…') : t('Download (.xlsx)')}
       </button>
       {state.error !== undefined && (
         <span role="alert" class="note">

@@ -1,41 +1,24 @@
-/** Controls that narrow or sort a list. Each one is a parameter of the address. */
+/** Controls that narrow a list. Each one is a parameter of the address. */
 
-import type { ComponentChildren } from 'preact';
 import type { Name } from '../address/parameters.ts';
 import { type Changes, type Query, toggle } from '../address/query.ts';
 import { t } from '../messages/language.ts';
 import { navigate, toHref } from '../navigation/location.ts';
-import { useCurrent } from '../use-current.ts';
 import { readAmount, toAmountAttributes } from './amount.ts';
 import { Field } from './field.tsx';
-import { Sheet } from './sheet.tsx';
 
 type Counts = readonly { readonly value: string; readonly count: number }[];
 
 const levels = ['Catastrophic', 'Bronze', 'Expanded Bronze', 'Silver', 'Gold', 'Platinum'];
 
-const change = (changes: Changes) => navigate(toHref({ ...changes, cursor: '', page: '' }));
-
-/** As in the style sheets. */
-const phone = matchMedia('(max-width: 60rem)');
-
-/** Beside the list; on a phone, a sheet that opens above it. */
-export function FilterSheet(props: { readonly count: string; readonly children: ComponentChildren }) {
-  const isPhone = useCurrent(() => phone.matches, phone);
-  return isPhone ? (
-    <Sheet id="filters" label="Filters" done={`Show ${props.count}`}>
-      {props.children}
-    </Sheet>
-  ) : (
-    <section class="filters" aria-label="Filters">
-      {props.children}
-    </section>
-  );
-}
+/** Another filter or order starts at the first page. */
+export const change = (changes: Changes) => navigate(toHref({ ...changes, cursor: '', page: '' }));
 
 interface Control {
   readonly query: Query;
   readonly name: Name;
+  /** Whether checking a value unchecks the others. */
+  readonly isSingle?: boolean | undefined;
 }
 
 export function FilterCheckbox(
@@ -43,13 +26,14 @@ export function FilterCheckbox(
 ) {
   const { query, name, value, text, count } = props;
   const id = `${name}-${encodeURIComponent(value)}`;
+  const kept = query.getAll(name).filter((each) => !props.isSingle || each === value);
   return (
     <li>
       <input
         type="checkbox"
         id={id}
         checked={query.has(name, value)}
-        onChange={() => change({ [name]: toggle(query.getAll(name), value) })}
+        onChange={() => change({ [name]: toggle(kept, value) })}
       />
       <label for={id}>
         {text} {count !== undefined && <small>{count.toLocaleString('en-US')}</small>}
@@ -86,6 +70,7 @@ export function Choices(
             value={value}
             text={toName(value)}
             count={count}
+            isSingle={props.isSingle}
           />
         ))}
       </ul>
@@ -106,27 +91,5 @@ export function Amount({ query, name, text }: Control & { readonly text: string 
         }
       />
     </Field>
-  );
-}
-
-export function SortBy(props: { readonly sorts: Readonly<Record<string, string>>; readonly value: string }) {
-  return (
-    <span class="row push">
-      <label for="sort" class="wide">
-        {t('Sort by')}
-      </label>
-      <select
-        id="sort"
-        aria-label={t('Sort by')}
-        value={props.value}
-        onChange={({ currentTarget }) => change({ sort: currentTarget.value })}
-      >
-        {Object.entries(props.sorts).map(([name, text]) => (
-          <option key={name} value={name}>
-            {text}
-          </option>
-        ))}
-      </select>
-    </span>
   );
 }

@@ -1,9 +1,7 @@
 import { type Changes, type Query, toQuery } from '../../address/query.ts';
 import { listPlans, useLoaded } from '../../api.ts';
-import { Link, Metal } from '../../ui/parts.tsx';
-import { openSheet } from '../../ui/sheet.tsx';
+import { Link } from '../../ui/parts.tsx';
 import { findMeant, selectService } from './form.tsx';
-import { NewPlanLink, toPlan } from './plans.tsx';
 import { type Filter, readSearch, readWords } from './search.ts';
 
 interface Way {
@@ -44,9 +42,9 @@ export function Empty(props: {
   const found = useLoaded(async (signal) => {
     const tried = ways.map(async (way) => {
       const other = toQuery({ ...way.without, cursor: '' }, query);
-      const request = { ...readSearch(other), include: ['total' as const, 'meant' as const], limit: 3 };
-      const { items, total = 0 } = await listPlans(request, signal);
-      return { ...way, items, total };
+      const request = { ...readSearch(other), include: ['total' as const, 'meant' as const], limit: 1 };
+      const { total = 0 } = await listPlans(request, signal);
+      return { ...way, total };
     });
     return (await Promise.all(tried)).filter(({ total }) => total > 0);
   }, `${query}`);
@@ -55,37 +53,30 @@ export function Empty(props: {
     async (signal) => (isText && words !== '' ? await findMeant(words, signal) : undefined),
     `${isText} ${words}`,
   );
-  const [first] = found.value ?? [];
   const isUnknownText = isText && unmatched.includes('q');
   return (
-    <div class="card empty">
-      <h1 id="count" aria-live="polite">
-        {isUnknownText ? `No service or plan matches “${words}”` : 'No plans match'}
-      </h1>
+    <div class="empty">
+      <h2>{isUnknownText ? `No service or plan matches “${words}”` : 'No plans match'}</h2>
       {isText && words !== '' && (
         <p class="soft">
           For a drug, check the plan’s drug list (formulary). For a doctor or hospital, check its provider
           directory.
         </p>
       )}
-      <p class="row head">
+      <p class="row">
         {found.value?.map(({ text, without, total }, index) => (
           <Link key={text} to={{ ...without, cursor: '' }} class={index === 0 ? 'button go' : 'button'}>
-            Remove “{text}” <small>{total}</small>
+            Remove “{text}” <small>{total.toLocaleString('en-US')}</small>
           </Link>
         ))}
-        <button class="phone" type="button" onClick={() => openSheet('filters')}>
-          Filters
-        </button>
         <a href="#list=all">Clear filters</a>
-        <NewPlanLink />
       </p>
       {meant.value !== undefined && meant.value.planNames.length + meant.value.services.length > 0 && (
         <p>
           Did you mean{' '}
           {[
             ...meant.value.services.map((service) => ({ name: service.name, to: selectService(service) })),
-            ...meant.value.planNames.map((name) => ({ name, to: { q: name } })),
+            ...meant.value.planNames.map((name) => ({ name, to: { q: name, cursor: '' } })),
           ]
             .slice(0, 4)
             .map(({ name, to }, index) => (
@@ -96,21 +87,6 @@ export function Empty(props: {
             ))}
           ?
         </p>
-      )}
-      {first !== undefined && (
-        <>
-          <h2>Without “{first.text}”</h2>
-          <ul class="ways">
-            {first.items.map(({ objectId, planName = objectId, metalLevel, issuer, state }) => (
-              <li key={objectId}>
-                <span>
-                  <Link to={toPlan(objectId)}>{planName}</Link> <Metal level={metalLevel} />
-                  <small>{[issuer, state].filter(Boolean).join(', ')}</small>
-                </span>
-              </li>
-            ))}
-          </ul>
-        </>
       )}
     </div>
   );

@@ -4,7 +4,7 @@ import { findNamedServices } from '../../../plan/care/service-words.ts';
 import type { Changes, Query } from '../../address/query.ts';
 import { client, take, toReason, useLoaded } from '../../api.ts';
 import { navigate, toHref } from '../../navigation/location.ts';
-import { Field } from '../../ui/field.tsx';
+import { Link } from '../../ui/parts.tsx';
 import { readWords } from './search.ts';
 
 /** Returns suggestions for a text: services, the important ones first, and plans. */
@@ -30,8 +30,9 @@ export const selectService = ({ code, name }: MeantService): Changes => ({
 const noService: Changes = { service: '', serviceName: '', typed: '', cursor: '' };
 /** People type faster than they read suggestions. */
 const pauseMs = 200;
+const label = 'Search by plan, ID, insurer, or service';
 
-/** Asks for a service, a plan or an insurer. */
+/** The search box. Enter searches, and emptying it shows all plans again. */
 export function SearchForm({ query }: { readonly query: Query }) {
   const known = readWords(query);
   const [draft, setDraft] = useState(known);
@@ -50,7 +51,6 @@ export function SearchForm({ query }: { readonly query: Query }) {
   return (
     <search>
       <form
-        class="search card"
         onSubmit={(event) => {
           event.preventDefault();
           submit().then(
@@ -59,26 +59,24 @@ export function SearchForm({ query }: { readonly query: Query }) {
           );
         }}
       >
-        <Field for="q" label="Service, plan or insurer">
-          <input
-            id="q"
-            type="search"
-            list="meant"
-            maxLength={200}
-            placeholder="Primary care visit"
-            autocomplete="off"
-            value={draft}
-            onInput={({ currentTarget }) => setDraft(currentTarget.value)}
-          />
-          <datalist id="meant">
-            {suggested.value?.map((option) => (
-              <option key={option} value={option} />
-            ))}
-          </datalist>
-        </Field>
-        <button type="submit" class="go">
-          Search
-        </button>
+        <input
+          aria-label={label}
+          type="search"
+          list="meant"
+          maxLength={200}
+          placeholder={label}
+          autocomplete="off"
+          value={draft}
+          onInput={({ currentTarget: { value } }) => {
+            setDraft(value);
+            if (value === '' && known !== '') navigate(toHref({ ...noService, q: '' }));
+          }}
+        />
+        <datalist id="meant">
+          {suggested.value?.map((option) => (
+            <option key={option} value={option} />
+          ))}
+        </datalist>
         {failure !== '' && <p role="alert">{failure}</p>}
       </form>
     </search>
@@ -91,4 +89,25 @@ async function findMeaning(text: string): Promise<Changes> {
   const [service] = (await findMeant(text)).services;
   if (service === undefined) return { ...noService, q: text };
   return { ...selectService(service), typed: service.name.toLowerCase() === text.toLowerCase() ? '' : text };
+}
+
+/** Says which service a misspelled or abbreviated text was matched to, and offers the alternatives. */
+export function Interpretation({ query }: { readonly query: Query }) {
+  const typed = query.get('typed') ?? '';
+  const meant = useLoaded(async (signal) => (typed === '' ? undefined : findMeant(typed, signal)), typed);
+  if (typed === '') return null;
+  const others = meant.value?.services.filter(({ name }) => name !== query.get('q')).slice(0, 3) ?? [];
+  return (
+    <p class="remark">
+      We read “{typed}” as <b>{query.get('q')}</b>. Not what you meant?{' '}
+      {others.map((service) => (
+        <>
+          <Link to={selectService(service)}>{service.name}</Link>,{' '}
+        </>
+      ))}
+      <Link to={{ q: typed, service: '', serviceName: '', typed: '', cursor: '' }}>
+        plans named “{typed}”
+      </Link>
+    </p>
+  );
 }

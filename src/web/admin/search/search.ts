@@ -3,47 +3,62 @@ import type { Changes } from '../../address/query.ts';
 import { type Query, toggle } from '../../address/query.ts';
 import { toStateName } from '../../ui/state-name.ts';
 
+const sortKeys = ['planName', 'deductible', 'outOfPocketLimit'] as const;
+export type SortKey = (typeof sortKeys)[number] | 'serviceCopay';
+type Sort = SortKey | `-${SortKey}`;
+
 /** The service whose price somebody asks for: by its code, or by words in its name. */
 export const hasService = (query: Query): boolean => query.has('service') || query.has('serviceName');
 
 /** Returns the text of the search box. */
 export const readWords = (query: Query): string => query.get('q') ?? query.get('serviceName') ?? '';
 
-/** Returns how a list can be sorted, the default first. */
-export function listSorts(query: Query): Readonly<Record<string, string>> {
-  return {
-    ...(hasService(query) && { serviceCopay: 'Copay for the service' }),
-    planName: 'Name',
-    deductible: 'Deductible',
-    outOfPocketLimit: 'Out-of-pocket maximum',
-  };
+/** Returns how the list is sorted. A leading `-` means descending. */
+export function readSort(query: Query): Sort {
+  const keys: readonly SortKey[] = [...(hasService(query) ? (['serviceCopay'] as const) : []), ...sortKeys];
+  const sorts = keys.flatMap((key) => [key, `-${key}`] as const);
+  return sorts.find((sort) => sort === query.get('sort')) ?? keys[0] ?? 'planName';
 }
 
-export function readSort(query: Query): string {
-  const sorts = Object.keys(listSorts(query));
-  return sorts.find((name) => name === query.get('sort')) ?? sorts[0] ?? 'planName';
+/** Returns which variant a row shows: the on-exchange one, the off-exchange one, or each in a row of its own. */
+export const readVariant = (query: Query) =>
+  (['00', 'all'] as const).find((variant) => query.has('variant', variant)) ?? '';
+
+const variantId = /^(?:[^:]+:)?(\d{5}[A-Z]{2}\d{7})-?0[0-6](?::(\d{4}))?$/i;
+
+/** A variant's ID stands for its plan, with or without the hyphen, the organization, and the year. */
+function readText(query: Query): { readonly q?: string; readonly planYear?: number[] } {
+  const q = query.get('q')?.trim() ?? '';
+  const [, planId, year] = (readVariant(query) === 'all' ? null : variantId.exec(q)) ?? [];
+  if (q === '') return {};
+  return {
+    q: planId ?? q,
+    ...(year !== undefined && !query.has('planYear') && { planYear: [Number(year)] }),
+  };
 }
 
 /** Returns the parameters of `listPlans` for the search in the address bar, which mostly has the same ones. */
 export function readSearch(query: Query) {
-  const [q, service, serviceName] = (['q', 'service', 'serviceName'] as const).map((name) => query.get(name));
+  const [service, serviceName] = [query.get('service'), query.get('serviceName')];
   const toNumber = (name: Name) => (query.has(name) ? { [name]: Number(query.get(name)) } : {});
-  const [county, zipCode] = [query.get('county'), query.get('zipCode')];
+  const [county, zipCode, planType] = [query.get('county'), query.get('zipCode'), query.get('planType')];
+  const variant = readVariant(query);
   return {
     planYear: query.getAll('planYear').map(Number),
     state: query.getAll('state'),
     metalLevel: query.getAll('metalLevel'),
     issuer: query.getAll('issuer'),
-    attribute: query.getAll('attribute'),
+    market: query.getAll('market'),
+    attribute: [...query.getAll('attribute'), ...(variant === '00' ? ['variant:00'] : [])],
+    ...(planType && { planType }),
     ...(county && { county, ...(zipCode && { zipCode }) }),
-    ...(query.get('variant') !== 'all' && { variant: 'standard' as const }),
+    ...(variant === '' && { variant: 'standard' as const }),
     ...(service && { service }),
     ...(serviceName && { serviceName }),
     ...(hasService(query)
       ? { ...toNumber('serviceCopayMax'), ...toNumber('serviceDeductibleMax') }
-      : q && { q }),
-    // One of the values of `listSorts`.
-    sort: readSort(query) as 'planName',
+      : readText(query)),
+    sort: readSort(query),
   };
 }
 
@@ -61,7 +76,10 @@ export function listFilters(query: Query, service: string): readonly Filter[] {
     state: toStateName,
     metalLevel: String,
     issuer: String,
-    attribute: () => 'HSA-eligible',
+    planType: String,
+    market: String,
+    attribute: (value) => (value === 'hsaEligible:Yes' ? 'HSA-eligible' : value),
+    ...(readVariant(query) === '00' && { variant: () => 'Off-exchange' }),
     ...(hasService(query) && {
       serviceCopayMax: (value: string) => `${service}: at most $${value}`,
       serviceDeductibleMax: () => `${service}: deductible does not apply`,

@@ -5,7 +5,6 @@ import type { MarketPositions } from '../../../plan/types.ts';
 import { type Query, readPage } from '../../address/query.ts';
 import { useLoaded } from '../../api.ts';
 import { DownloadButton } from '../../ui/download.tsx';
-import { SortBy } from '../../ui/filters.tsx';
 import { Loaded, useTitle } from '../../ui/parts.tsx';
 import { toStateName } from '../../ui/state-name.ts';
 import { PositionChart } from './chart.tsx';
@@ -22,6 +21,7 @@ import {
 import { PositionForm } from './form.tsx';
 import { Pages } from './pages.tsx';
 import { listRows, sortRows, sorts } from './rows.ts';
+import { SortBy } from './sort-by.tsx';
 import { PositionTable } from './table.tsx';
 import { BenchmarkChanges, WhatIfForm } from './what-if.tsx';
 import { listWarnings, method, toPositionSheets } from './workbook.ts';

@@ -1,0 +1,42 @@
+/** What Query asks the API. */
+import type { Plan } from '../../../plan/types.ts';
+import { baseUrl, client, listPlans, take } from '../../api.ts';
+import { readClaims } from '../../claims.ts';
+import { readToken } from '../../session.ts';
+import { findOrg } from '../../ui/find-org.ts';
+import { type Contract, type Examples, readExamples } from './examples.ts';
+import type { SearchResult } from './hits.ts';
+
+/** Sends the text as it was typed, so that the API judges exactly what a program would send. */
+export const search = (text: string, signal: AbortSignal): Promise<SearchResult> =>
+  take(client.POST('/v1/search', { body: {}, bodySerializer: () => text, signal }));
+
+/** Returns undefined if the user has no such plan. */
+export async function readPlan(objectId: string, signal: AbortSignal) {
+  const request = client.GET('/v1/plans/{objectId}', { params: { path: { objectId } }, signal });
+  const { response } = await request;
+  return response.status === 404
+    ? undefined
+    : { plan: await take(request), etag: response.headers.get('etag') };
+}
+
+export async function loadExamples(signal: AbortSignal): Promise<Examples & { readonly isStored: boolean }> {
+  const response = await fetch(`${baseUrl}/openapi.json`, { signal });
+  if (!response.ok) throw new Error(`The examples could not be loaded: HTTP ${response.status}.`);
+  const contract: Contract = await response.json();
+  const isStored = async ({ sample }: Examples) => (await readPlan(sample.objectId, signal)) !== undefined;
+  const original = readExamples(contract);
+  if (await isStored(original)) return { ...original, isStored: true };
+  const org = await findOrg(readClaims(readToken() ?? ''), () => listPlans({ limit: 1 }, signal));
+  if (org === original.sample._org) return { ...original, isStored: false };
+  const own = readExamples(contract, org);
+  return { ...own, isStored: await isStored(own) };
+}
+
+/** Returns when searches find it. */
+export async function addSample(sample: Plan): Promise<void> {
+  const request = client.POST('/v1/plans', { body: sample });
+  await take(request);
+  const token = (await request).response.headers.get('change-token') ?? '';
+  await take(client.GET('/v1/plans', { params: { query: { limit: 1 }, header: { 'Change-Token': token } } }));
+}

@@ -1,0 +1,68 @@
+import { type Query, toQuery } from '../../address/query.ts';
+import { listPlans } from '../../api.ts';
+import { readSearch, readVariant } from './search.ts';
+
+/** The most that a list returns with whole plans. */
+export const pageSize = 20;
+/** The most values that the API returns for a facet. */
+export const maxFacetValues = 50;
+
+const facets = ['planYear', 'state', 'issuer', 'metalLevel', 'planType', 'market'] as const;
+export type Facet = (typeof facets)[number];
+
+export type Found = Awaited<ReturnType<typeof findPlans>>;
+
+/**
+ * Loads a page of plans, with the numbers that each filter would show. If only other variants have the text, such as a plan
+ * that is not sold on the exchange, it returns those, rather than nothing or a corrected text.
+ */
+export async function findPlans(query: Query, signal: AbortSignal) {
+  const found = await loadPage(query, signal);
+  const isMissed = found.parameters.q !== undefined && (found.total === 0 || found.meant !== undefined);
+  if (isMissed && readVariant(query) === '') {
+    const widened = toQuery({ variant: 'all' }, query);
+    const { items } = await listPlans({ ...readSearch(widened), limit: 1 }, signal);
+    if (items.length > 0) return { ...(await loadPage(widened, signal)), query, isWidened: true };
+  }
+  return { ...found, query, isWidened: false };
+}
+
+async function loadPage(query: Query, signal: AbortSignal) {
+  const search = readSearch(query);
+  const cursor = query.getAll('cursor').at(-1);
+  const [page, ...others] = await Promise.all([
+    listPlans(
+      {
+        ...search,
+        ...(cursor !== undefined && { cursor }),
+        limit: pageSize,
+        include: ['plan', 'total', 'meant'],
+        facets: [...facets],
+      },
+      signal,
+    ),
+    // Checking more boxes in a group widens the search, so a group's counts ignore its own filter.
+    ...facets
+      .filter((name) => query.has(name))
+      .map((name) =>
+        listPlans({ ...search, [name]: undefined, limit: 1, include: ['meant'], facets: [name] }, signal),
+      ),
+  ]);
+  const { items, total = 0, unmatched = [], cursor: next, meant } = page;
+  const counts: NonNullable<typeof page.facets> = Object.assign(
+    {},
+    ...[page, ...others].map((each) => each.facets),
+  );
+  return {
+    items,
+    total,
+    unmatched,
+    next,
+    meant,
+    counts,
+    insurers: page.facets?.issuer?.length ?? 0,
+    hasVariantRows: readVariant(query) === 'all',
+    /** What lists exactly these plans. */
+    parameters: { ...search, ...(meant !== undefined && { q: meant }) },
+  };
+}

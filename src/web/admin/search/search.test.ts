@@ -1,0 +1,26 @@
+import { expect, test } from 'bun:test';
+import { parseQuery, toQuery } from '../../address/query.ts';
+import { readSearch, readSort } from './search.ts';
+
+test.each([
+  ['98101TX0010003-06', { q: '98101TX0010003', planYear: [] }],
+  [' 98101tx001000300 ', { q: '98101tx0010003', planYear: [] }],
+  ['example.com:98101TX0010003-04:2027', { q: '98101TX0010003', planYear: [2027] }],
+  ['GOLD-02', { q: 'GOLD-02', planYear: [] }],
+])('the text "%s" asks for %j', (q, expected) => {
+  expect(readSearch(toQuery({ q }))).toMatchObject({ ...expected, variant: 'standard' });
+});
+
+test('a list of all variants finds only the one that is named', () => {
+  const search = readSearch(parseQuery('q=98101TX0010003-06&variant=all'));
+  expect([search.q, search.variant]).toEqual(['98101TX0010003-06', undefined]);
+});
+
+test.each([
+  ['sort=-deductible', '-deductible'],
+  ['service=x-ray', 'serviceCopay'],
+  ['sort=serviceCopay', 'planName'],
+  ['sort=yearlyCost', 'planName'],
+])('"%s" sorts by %s', (link, sort) => {
+  expect<string>(readSort(parseQuery(link))).toBe(sort);
+});

@@ -1,0 +1,88 @@
+import { afterAll, expect, setDefaultTimeout, test } from 'bun:test';
+import { startBrowser } from '../docs/browser.ts';
+import { expectGoodView, untilCurrent } from '../support/good-view.ts';
+import { api, token } from '../support/planbase.ts';
+import { planNumber, unique } from '../support/plans.ts';
+import { signIn } from './page.ts';
+
+setDefaultTimeout(60_000);
+
+// Each of these tests continues on the page of the previous one.
+
+const org = `query-${crypto.randomUUID()}.example`;
+const headers = { authorization: `Bearer ${await token({ org })}`, 'content-type': 'application/json' };
+const browser = await startBrowser();
+const page = await browser.context.newPage();
+page.setDefaultTimeout(20_000);
+const stored = [`${org}:12xvxc345ssdsds-508`];
+const remove = (id: string) =>
+  fetch(`${api}/v1/plans/${id}`, { method: 'DELETE', headers: { ...headers, 'if-match': '*' } });
+afterAll(async () => {
+  await browser.close();
+  await Promise.all(stored.map(remove));
+});
+
+const editor = page.getByRole('textbox', { name: 'Query' });
+const heading = (name: string) => page.getByRole('heading', { name }).waitFor();
+
+async function run(text: string): Promise<void> {
+  await editor.fill(text);
+  await editor.press('Control+Enter');
+}
+
+test('adds the sample plan, and marks the hits of the eight queries in its tree', async () => {
+  await page.goto(`${api}/explore#view=query`);
+  await signIn(page, org);
+  await heading('No hits');
+  await page.getByRole('button', { name: 'Add the sample plan' }).click();
+  await heading('1 hit in 1 plan');
+  const marked: string[] = [];
+  for (const example of await page.getByRole('region', { name: 'Examples' }).getByRole('button').all()) {
+    await Promise.all([page.waitForResponse('**/v1/search'), example.click()]);
+    await untilCurrent(page);
+    await page.locator('.object').nth(7).waitFor();
+    marked.push((await page.locator('.hit code').allInnerTexts()).map((id) => id.slice(-3)).join(' '));
+  }
+  expect(marked).toEqual(['508', '501 504 507', '508', '501', '504 507', '502 503', '503', '502']);
+  await expectGoodView(page);
+});
+
+test('opens the plan, and Back returns to the query', async () => {
+  const text = await editor.inputValue();
+  await page.getByRole('link', { name: 'Open this plan' }).click();
+  await page.getByRole('link', { name: 'Back to plans' }).waitFor();
+  await page.goBack();
+  await heading('1 hit in 1 plan');
+  expect(await editor.inputValue()).toBe(text);
+});
+
+test.each([
+  ['{"query":', 'line 1, column 10'],
+  ['{"query":{"script":{}}}', '/query'],
+])('the reason why %s fails replaces the tree', async (text, reason) => {
+  await run(text);
+  await page.getByRole('alert').getByText(reason).waitFor();
+  expect(await page.locator('.object').count()).toBe(0);
+});
+
+test('shows five plans at a time, and says if one was deleted since it was indexed', async () => {
+  for (let n = 0; n < 5; n++) {
+    const plan = planNumber(unique());
+    stored.push(plan.objectId);
+    const body = JSON.stringify(plan, (key, value) => (key === '_org' ? org : value));
+    const created = await fetch(`${api}/v1/plans`, { method: 'POST', headers, body });
+    const changeToken = created.headers.get('change-token') ?? '';
+    await fetch(`${api}/v1/plans?limit=1`, { headers: { ...headers, 'change-token': changeToken } });
+  }
+  await run('{"query":{"term":{"relation":"plan"}}}');
+  await heading('6 hits in 6 plans');
+  await page.locator('.hit').nth(4).waitFor();
+  const shown = await page.locator('.hit code').allInnerTexts();
+  const [last = '', ...others] = stored.filter((id) => !shown.includes(id));
+  expect(others).toEqual([]);
+  await remove(last);
+  await page.getByRole('button', { name: 'Show more' }).click();
+  await page.getByText(`The plan ${last} has been deleted since it was indexed.`).waitFor();
+  await page.getByRole('button', { name: 'JSON' }).click();
+  expect(JSON.parse(await page.locator('pre').innerText()).hits).toHaveLength(6);
+});
