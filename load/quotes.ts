@@ -2,15 +2,18 @@
 import { check } from 'k6';
 import exec from 'k6/execution';
 import type { Options } from 'k6/options';
-import { createQuote, importPlans } from './lib/api.ts';
-import { makePlan, newRun } from './lib/plans.ts';
-import { atRate, numberOr } from './lib/settings.ts';
+import { createQuote } from './lib/api.ts';
+import { createBase, timeouts } from './lib/lifecycle.ts';
+import { makePlan } from './lib/plans.ts';
+import { atRate } from './lib/settings.ts';
+
+export { removePlans as teardown } from './lib/lifecycle.ts';
 
 const county = '48201';
 const planYear = 2026;
-const planCount = numberOr('LOAD_PLANS', 150);
 
 export const options: Options = {
+  ...timeouts,
   scenarios: { quotes: atRate(200, '1m') },
   thresholds: {
     checks: ['rate>0.999'],
@@ -19,9 +22,8 @@ export const options: Options = {
   },
 };
 
-export async function setup(): Promise<void> {
-  const run = newRun();
-  const plans = Array.from({ length: planCount }, (_, number) => ({
+export const setup = () =>
+  createBase(150, (run, number) => ({
     ...makePlan(run, number),
     planYear,
     metalLevel: number % 2 === 0 ? 'Silver' : 'Bronze',
@@ -30,14 +32,12 @@ export async function setup(): Promise<void> {
       { ratingArea: 10, counties: [county], prices: { 0: 250 + number, 21: 350 + number, 50: 700 + number } },
     ],
   }));
-  await importPlans(plans);
-}
 
-export default async (): Promise<void> => {
+export default function (): void {
   const turn = exec.scenario.iterationInTest;
   const people = [{ age: 25 + (turn % 40) }, { age: 25 + (turn % 37) }, { age: turn % 18 }];
   // With its own benchmark, the script leaves no declared market behind.
-  const quote = await createQuote({
+  const quote = createQuote({
     planYear,
     county,
     people,
@@ -45,4 +45,4 @@ export default async (): Promise<void> => {
     benchmark: 1_200,
   });
   check(quote, { 'quote: has a credit': (answer) => answer?.subsidy?.status === 'estimated' });
-};
+}

@@ -1,18 +1,21 @@
 /** Raises the rate tenfold for 20 seconds, to find out what fails and how soon latencies recover. */
 import type { Options } from 'k6/options';
+import { timeouts } from './lib/lifecycle.ts';
 import { numberOr } from './lib/settings.ts';
 
+export { removePlans as teardown } from './lib/lifecycle.ts';
 export { mixedIteration as default, setup } from './lib/mix.ts';
 
 const rate = numberOr('LOAD_RATE', 100);
 
 export const options: Options = {
+  ...timeouts,
   scenarios: {
     spike: {
       executor: 'ramping-arrival-rate',
       startRate: rate,
-      preAllocatedVUs: 500,
-      maxVUs: 5_000,
+      preAllocatedVUs: Math.min(rate * 5, 500),
+      maxVUs: 1_000,
       stages: [
         { target: rate, duration: '20s' },
         { target: rate * 10, duration: '5s' },
@@ -22,5 +25,5 @@ export const options: Options = {
       ],
     },
   },
-  thresholds: { checks: ['rate>0.99'] },
+  thresholds: { checks: ['rate>0.99'], 'http_req_duration{name:read}': ['p(95)<1000'] },
 };

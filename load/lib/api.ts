@@ -1,112 +1,119 @@
-import { check } from 'k6';
-import http, { type RefinedResponse } from 'k6/http';
-import { Counter } from 'k6/metrics';
+import { check, fail } from 'k6';
 import type { components } from '../../src/routes/generated/types.ts';
+import { recordDoubt, recordWrite } from './journal.ts';
 import type { Plan } from './plans.ts';
-import { org, token, url } from './settings.ts';
+import { type Headers, type Response, readJson, send } from './request.ts';
+import { org } from './settings.ts';
 
 type Schemas = components['schemas'];
-type Headers = Readonly<Record<string, string>>;
 
-/**
- * Counts acknowledged writes, tagged with the plan and its entity tag, which is empty for a delete. `./dev load`
- * compares the last one of each plan with the store and the index.
- */
-const acknowledged = new Counter('acknowledged');
-/** Counts writes without an answer, which may have happened, tagged with the plan. */
-const unanswered = new Counter('unanswered');
-
-/** Sends a request, and checks the status of its response. k6 counts statuses from 400 as failures. */
-async function send(
-  [method, path]: readonly [method: string, path: string],
-  name: string,
-  expected: number,
-  headers: Headers = {},
-  body: string | null = null,
-): Promise<RefinedResponse<'text'>> {
-  const response = await http.asyncRequest(method, `${url}${path}`, body, {
-    headers: { Authorization: `Bearer ${token}`, ...headers },
-    tags: { name },
-    responseType: 'text',
-    timeout: '30s',
-  });
-  check(response, { [`${name}: status ${expected}`]: ({ status }) => status === expected });
-  return response;
+/** A stored plan. */
+export interface Written {
+  readonly id: string;
+  readonly etag: string;
 }
 
-/** Records a write. Returns the new entity tag, which is empty after a delete; undefined if it was not acknowledged. */
-function record(plan: string, { status, headers }: RefinedResponse<'text'>): string | undefined {
-  if (status === 0 || status >= 500) unanswered.add(1, { plan });
-  if (status < 200 || status >= 300) return undefined;
-  const etag = headers['Etag'] ?? '';
-  acknowledged.add(1, { plan, etag });
+/** Returns the new entity tag, which is empty after a delete; undefined if the write was not acknowledged. */
+function record(plan: string, response: Response): string | undefined {
+  recordDoubt([plan], response);
+  if (response.status < 200 || response.status >= 300) return undefined;
+  const etag = response.headers['Etag'] ?? '';
+  recordWrite(plan, etag);
   return etag;
 }
 
-export async function createPlan(plan: Plan): Promise<string | undefined> {
-  const request = ['POST', '/v1/plans'] as const;
-  return record(plan.objectId, await send(request, 'create', 201, json, JSON.stringify(plan)));
+export function createPlan(plan: Plan): string | undefined {
+  return record(plan.objectId, send('POST', '/v1/plans', { name: 'create', expected: [201], body: plan }));
 }
 
-export async function replacePlan(plan: Plan, etag: string): Promise<string | undefined> {
-  const request = ['PUT', toPath(plan.objectId)] as const;
-  const headers = { ...json, 'If-Match': etag };
-  return record(plan.objectId, await send(request, 'replace', 200, headers, JSON.stringify(plan)));
+export function replacePlan(plan: Plan, etag: string): string | undefined {
+  const request = { name: 'replace', expected: [200], headers: { 'If-Match': etag }, body: plan };
+  return record(plan.objectId, send('PUT', toPath(plan.objectId), request));
 }
 
 /** Changes the copay with a merge patch. */
-export async function patchCopay(id: string, etag: string, copay: number): Promise<string | undefined> {
+export function patchCopay(id: string, etag: string, copay: number): string | undefined {
   const headers = { 'Content-Type': 'application/merge-patch+json', 'If-Match': etag };
-  const body = JSON.stringify({ planCostShares: { copay } });
-  return record(id, await send(['PATCH', toPath(id)], 'patch', 200, headers, body));
+  const body = { planCostShares: { copay } };
+  return record(id, send('PATCH', toPath(id), { name: 'patch', expected: [200], headers, body }));
 }
 
-export async function deletePlan(id: string, etag: string): Promise<string | undefined> {
-  return record(id, await send(['DELETE', toPath(id)], 'delete', 204, { 'If-Match': etag }));
+export function deletePlan(id: string, etag: string): string | undefined {
+  return record(
+    id,
+    send('DELETE', toPath(id), { name: 'delete', expected: [204], headers: { 'If-Match': etag } }),
+  );
 }
 
-export async function readPlan(id: string, headers: Headers = {}): Promise<void> {
-  const { body } = await send(['GET', toPath(id)], 'read', 200, headers);
+/** Returns the new revisions, or undefined if nothing was written. */
+export function transact(
+  writes: readonly Schemas['TransactionWrite'][],
+  expected: 200 | 412 = 200,
+): Schemas['TransactionItem'][] | undefined {
+  const response = send('POST', '/v1/transactions', {
+    name: 'transaction',
+    expected: [expected],
+    body: { writes },
+  });
+  const plans = writes.map(({ objectId }) => objectId);
+  recordDoubt(plans, response);
+  const items = readJson<Schemas['TransactionResult']>(response)?.items;
+  for (const { objectId, outcome, revision } of items ?? []) {
+    recordWrite(objectId, outcome === 'deleted' ? '' : `"${revision}"`);
+  }
+  return items;
+}
+
+export function readPlan(id: string, headers: Headers = {}): void {
+  const { body } = send('GET', toPath(id), { name: 'read', expected: [200], headers });
   check(body, { 'read: returns the plan': (text) => Boolean(text?.includes(`"${id}"`)) });
 }
 
 /** Reads a plan that has not changed since it had this entity tag. */
-export async function readUnchanged(id: string, etag: string): Promise<void> {
-  await send(['GET', toPath(id)], 'conditional', 304, { 'If-None-Match': etag });
+export function readUnchanged(id: string, etag: string): void {
+  send('GET', toPath(id), { name: 'conditional', expected: [304], headers: { 'If-None-Match': etag } });
 }
 
-/** Searches the organisation's plans, with further parameters. Returns the text of the response. */
-export async function searchPlans(parameters: string): Promise<string> {
+/** Lists the organization's plans, with further parameters. Returns the text of the response. */
+export function searchPlans(parameters: string): string {
   const path = `/v1/plans?org=${encodeURIComponent(org)}&${parameters}`;
-  return (await send(['GET', path], 'search', 200)).body;
+  return send('GET', path, { name: 'search', expected: [200] }).body ?? '';
 }
 
 /** Quotes the organization's plans. Returns undefined if the request failed. */
-export async function createQuote(request: Schemas['QuoteRequest']): Promise<Schemas['Quote'] | undefined> {
-  const { status, body } = await send(['POST', '/v1/quotes'], 'quote', 200, json, JSON.stringify(request));
-  return status === 200 ? JSON.parse(body) : undefined;
+export function createQuote(body: Schemas['QuoteRequest']): Schemas['Quote'] | undefined {
+  return readJson(send('POST', '/v1/quotes', { name: 'quote', expected: [200], body }));
 }
 
 /** Imports plans, and throws if not all were written. */
-export async function importPlans(plans: readonly Plan[]): Promise<{ id: string; etag: string }[]> {
-  const lines = plans.map((plan) => `${JSON.stringify(plan)}\n`).join('');
-  const headers = { 'Content-Type': 'application/x-ndjson' };
-  const { status, body } = await send(['POST', '/v1/imports'], 'import', 200, headers, lines);
-  const results = status === 200 ? body.split('\n').filter((line) => line !== '') : [];
-  const written = results.flatMap((line) => {
-    // `ImportLine` in the contract.
-    const { objectId: id, etag } = JSON.parse(line) as { objectId?: string; etag?: string };
-    return id === undefined || etag === undefined ? [] : [{ id, etag }];
-  });
-  for (const { id, etag } of written) acknowledged.add(1, { plan: id, etag });
-  if (!check(written, { 'import: writes every line': ({ length }) => length === plans.length })) {
-    const problem = results.find((line) => !line.includes('"etag"')) ?? `status ${status}`;
-    throw new Error(`Only ${written.length} of ${plans.length} plans were imported: ${problem}`);
-  }
+export function importPlans(plans: readonly Plan[]): Written[] {
+  const results = sendLines('import', plans);
+  const written = results.flatMap(({ objectId: id, etag }) => (id && etag ? [{ id, etag }] : []));
+  for (const { id, etag } of written) recordWrite(id, etag);
+  requireAll('import', plans, results);
   return written;
 }
 
-const json = { 'Content-Type': 'application/json' };
+/** Deletes plans with one request, and throws if not all are gone. */
+export function deletePlans(plans: Schemas['Manifest']['items']): void {
+  const lines = plans.map(({ objectId, revision }) => ({ delete: objectId, revision }));
+  requireAll('cleanup', lines, sendLines('cleanup', lines));
+}
+
+function sendLines(name: string, lines: readonly object[]): Schemas['ImportLine'][] {
+  const headers = { 'Content-Type': 'application/x-ndjson' };
+  const text = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
+  const { status, body } = send('POST', '/v1/imports', { name, expected: [200], headers, body: text });
+  if (status !== 200) fail(`The ${name} was answered with status ${status}: ${body}`);
+  return body.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line)]));
+}
+
+function requireAll(name: string, lines: readonly object[], results: readonly Schemas['ImportLine'][]): void {
+  const done = results.filter(({ status }) => status < 300).length;
+  if (check(done, { [`${name}: writes every line`]: () => done === lines.length })) return;
+  const problem = results.find(({ status }) => status >= 300) ?? 'the response ended early';
+  fail(`The ${name} wrote only ${done} of ${lines.length} plans: ${JSON.stringify(problem)}`);
+}
 
 function toPath(plan: string): string {
   return `/v1/plans/${encodeURIComponent(plan)}`;

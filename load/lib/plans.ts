@@ -9,9 +9,13 @@ const services = ['Yearly physical', 'well baby', 'eye exam', 'dental cleaning',
 /** Returns a new part of all ids of a run. For `setup`, whose result k6 gives to all iterations. */
 export const newRun = () => Date.now().toString(36);
 
+export const planPrefix = (run: string) => `load-${run}-`;
+
 export function planId(run: string, number: number): string {
-  return `load-${run}-${number}`;
+  return `${planPrefix(run)}${number}`;
 }
+
+export const randomBelow = (end: number) => Math.floor(Math.random() * end);
 
 /** Makes a plan with one to four services, which no other plan has. The same run and number always make the same plan. */
 export function makePlan(run: string, number: number): Plan {

@@ -12,8 +12,10 @@ function required(name: string): string {
 export const url = required('PLANBASE_URL').replace(/\/$/, '');
 /** A bearer token with the scopes plans:read and plans:write. */
 export const token = required('PLANBASE_TOKEN');
-/** The organisation of the token. */
+/** The organization of the token. */
 export const org = __ENV['LOAD_ORG'] || 'load.example';
+/** Whether `teardown` leaves the plans. `./dev load` checks them first, and then deletes them itself. */
+export const keepsPlans = __ENV['LOAD_KEEP'] === 'true';
 
 /**
  * Returns LOAD_RATE (iterations a second), LOAD_VUS (concurrent clients) or LOAD_PLANS (plans to create before the load,
@@ -30,13 +32,17 @@ export function durationOr(fallback: string): string {
   return __ENV['LOAD_DURATION'] || fallback;
 }
 
-/** A scenario with a constant rate, which does not depend on response times. */
-export function atRate(rate: number, duration: string): ConstantArrivalRateScenario {
+/**
+ * A scenario with a constant rate, which does not depend on response times. k6 drops an iteration that finds no idle VU,
+ * so there are enough from the start for iterations of `seconds` each.
+ */
+export function atRate(fallback: number, duration: string, seconds = 1): ConstantArrivalRateScenario {
+  const rate = numberOr('LOAD_RATE', fallback);
   return {
     executor: 'constant-arrival-rate',
-    rate: numberOr('LOAD_RATE', rate),
+    rate,
     duration: durationOr(duration),
-    preAllocatedVUs: 200,
-    maxVUs: 2_000,
+    preAllocatedVUs: Math.min(rate * seconds + 5, 200),
+    maxVUs: 1_000,
   };
 }

@@ -1,89 +1,113 @@
 /**
- * Runs a k6 script on Bun: `bun load/runner/main.ts --out json=FILE.gz SCRIPT`. Supports only the features that the
- * scripts in load/ use, and rejects others. Has the exit codes of k6: 99 if a threshold was missed, 107 if the script
- * throws.
+ * Runs a k6 script on Bun: `bun load/runner/main.ts [--out json=FILE.gz] SCRIPT`. Supports the features that the scripts
+ * in load/ use, and rejects others. Has the exit codes of k6.
  */
 import { createWriteStream } from 'node:fs';
 import { resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { parseArgs } from 'node:util';
 import { createGzip } from 'node:zlib';
+import { toReason } from '../../src/lib/error-reason.ts';
 import { Metrics } from './metrics.ts';
-import { provideModules, rejectOthers, runIteration } from './modules.ts';
-import { type Run, readScenario } from './scenarios.ts';
+import { readOptions, type Scenario } from './options.ts';
+import { InvalidOptions } from './refusals.ts';
+import { type Iterate, runScenario } from './scenarios.ts';
+import { Vu } from './vu.ts';
 
-interface Script {
-  readonly default: (data: unknown) => Promise<void>;
-  readonly options: {
-    readonly scenarios?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
-    readonly thresholds?: Readonly<Record<string, readonly unknown[]>>;
-  };
-  readonly setup?: () => unknown;
-}
-
-const thresholdMissed = 99;
-const scriptFailed = 107;
+const exitCodes = { thresholdMissed: 99, invalidOptions: 104, interrupted: 105, scriptFailed: 107 };
 /** Maximum number of printed errors. */
 const maxErrors = 10;
 
-/** @param path file for all points, in k6's format */
-async function run(file: string, path: string): Promise<number> {
+async function run(file: string, pointsFile: string | undefined, signal: AbortSignal): Promise<number> {
   const metrics = new Metrics();
-  for (const name of ['checks', 'http_req_failed']) metrics.define(name, 'rate');
-  for (const name of ['http_req_duration', 'iteration_duration']) metrics.define(name, 'trend');
-  for (const name of ['dropped_iterations', 'http_reqs', 'iterations']) metrics.define(name, 'counter');
-  provideModules(metrics);
-  Object.assign(globalThis, { __ENV: { ...process.env } });
-  const script = (await import(resolve(file))) as Script;
-  const { scenarios = {}, thresholds = {}, ...others } = script.options;
-  rejectOthers('options', others);
-  const runs = Object.values(scenarios).map(readScenario);
+  const makeVu = (id: number, data?: string) =>
+    new Vu({ file, id, data, env: { ...process.env } }, (point) => metrics.add(point));
+  const first = makeVu(0);
+  const script = await first.loaded;
+  const { scenarios, thresholds, setupTimeoutMs, teardownTimeoutMs } = readOptions(script);
+  for (const [name, type] of script.metrics) metrics.define(name, type);
   metrics.addThresholds(thresholds);
 
-  const points = createGzip({ level: 1 });
-  const written = pipeline(points, createWriteStream(path));
-  metrics.onPoint = (metric, value, tags) => {
-    const data = { time: new Date(), value, tags };
-    // Iterations may still run after the end.
-    if (points.writable) points.write(`${JSON.stringify({ metric, type: 'Point', data })}\n`);
+  const runOnce = async (vu: Vu, name: 'setup' | 'teardown', withinMs: number) => {
+    await vu.loaded;
+    if (!script.functions.includes(name)) return undefined;
+    const timeout = Bun.sleep(withinMs).then(() => {
+      throw new Error(`${name} took more than ${withinMs / 1_000}s. Increase the option ${name}Timeout.`);
+    });
+    return Promise.race([vu.run({ name }), timeout]);
   };
-  const interrupted = new AbortController();
-  process.once('SIGINT', () => interrupted.abort()).once('SIGTERM', () => interrupted.abort());
+  const closePoints = pointsFile === undefined ? undefined : writePoints(metrics, pointsFile);
   try {
-    const data = await script.setup?.();
-    let errors = 0;
-    const load: Run = {
-      async iterate(number) {
-        const begin = performance.now();
-        try {
-          await runIteration(number, () => script.default(data));
-        } catch (error) {
-          errors += 1;
-          if (errors <= maxErrors) console.error(error);
-        }
-        metrics.add('iterations', 1);
-        metrics.add('iteration_duration', performance.now() - begin);
-      },
-      onDropped: () => metrics.add('dropped_iterations', 1),
-      signal: interrupted.signal,
-    };
-    await Promise.all(runs.map((start) => start(load)));
+    const data = await runOnce(first, 'setup', setupTimeoutMs);
+    await runScenarios(scenarios, (id) => makeVu(id, data), metrics, signal);
+    await runOnce(makeVu(0, data), 'teardown', teardownTimeoutMs);
   } finally {
-    points.end();
-    await written;
+    await closePoints?.();
   }
   const { text, isMet } = metrics.summarize();
   console.log(`\n${text}\n`);
-  return isMet ? 0 : thresholdMissed;
+  if (signal.aborted) return exitCodes.interrupted;
+  return isMet ? 0 : exitCodes.thresholdMissed;
 }
 
-const { values, positionals } = parseArgs({ allowPositionals: true, options: { out: { type: 'string' } } });
+async function runScenarios(
+  scenarios: readonly Scenario[],
+  makeVu: (id: number) => Vu,
+  metrics: Metrics,
+  signal: AbortSignal,
+): Promise<void> {
+  const all: Vu[] = [];
+  let errors = 0;
+  const prepare = async ({ name, exec, executor }: Scenario) => {
+    const add = (metric: string, value: number) => metrics.add({ metric, value, tags: { scenario: name } });
+    const startVu = async (): Promise<Iterate> => {
+      const vu = makeVu(all.length + 1);
+      all.push(vu);
+      await vu.loaded;
+      return async (iterationInTest) => {
+        const beganMs = performance.now();
+        await vu.run({ name: exec, scenario: { name, iterationInTest } }).catch((error: unknown) => {
+          errors += 1;
+          if (errors <= maxErrors) console.error(toReason(error));
+        });
+        add('iterations', 1);
+        add('iteration_duration', performance.now() - beganMs);
+      };
+    };
+    const vus = await Promise.all(Array.from({ length: executor.vus }, startVu));
+    return () =>
+      runScenario(executor, { vus, startVu, onDropped: () => add('dropped_iterations', 1), signal });
+  };
+  const prepared = await Promise.all(scenarios.map(prepare));
+  await Promise.all(prepared.map((start) => start()));
+  for (const vu of all) vu.stop();
+}
+
+/** Writes all further points in k6's format. Returns a function that closes the file. */
+function writePoints(metrics: Metrics, path: string): () => Promise<void> {
+  const points = createGzip({ level: 1 });
+  const written = pipeline(points, createWriteStream(path));
+  metrics.onPoint = ({ metric, ...point }) => {
+    const data = { time: new Date(), ...point };
+    // Requests may still be answered after the end.
+    if (points.writable) points.write(`${JSON.stringify({ metric, type: 'Point', data })}\n`);
+  };
+  return () => {
+    points.end();
+    return written;
+  };
+}
+
 try {
+  const { values, positionals } = parseArgs({ allowPositionals: true, options: { out: { type: 'string' } } });
   const [script] = positionals;
-  const [, path] = /^json=(.+)$/.exec(values.out ?? '') ?? [];
-  if (script === undefined || path === undefined) throw new Error('Name a script and --out json=FILE.gz.');
-  process.exit(await run(script, path));
+  const [, pointsFile] = /^json=(.+\.gz)$/.exec(values.out ?? '') ?? [];
+  if (script === undefined || (values.out !== undefined && pointsFile === undefined))
+    throw new InvalidOptions('Name a script, and optionally --out json=FILE.gz.');
+  const interrupted = new AbortController();
+  process.once('SIGINT', () => interrupted.abort()).once('SIGTERM', () => interrupted.abort());
+  process.exit(await run(resolve(script), pointsFile, interrupted.signal));
 } catch (error) {
-  console.error(error);
-  process.exit(scriptFailed);
+  console.error(toReason(error));
+  process.exit(error instanceof InvalidOptions ? exitCodes.invalidOptions : exitCodes.scriptFailed);
 }

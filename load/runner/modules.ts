@@ -1,79 +1,91 @@
-import { AsyncLocalStorage } from 'node:async_hooks';
+import { types } from 'node:util';
 import { plugin } from 'bun';
-import { milliseconds } from './durations.ts';
-import type { Metrics, MetricType, Tags } from './metrics.ts';
+import { makeHttp } from './http.ts';
+import type { MetricType, Point, Tags } from './metrics.ts';
+import { type Request, type Response, send } from './request.ts';
+import type { Task } from './vu.ts';
 
-const iterations = new AsyncLocalStorage<number>();
-
-/** Runs `work`, and everything that it awaits, as the iteration with this number. */
-export function runIteration<T>(number: number, work: () => T): T {
-  return iterations.run(number, work);
+/** The VU that the modules belong to. */
+export interface Host {
+  readonly id: number;
+  /** Undefined while the script is being loaded, which k6 calls the init context. */
+  task: Task | undefined;
+  /** Gets the metrics that the script declares. */
+  readonly metrics: (readonly [name: string, type: MetricType])[];
+  onPoint(point: Point): void;
+  sendBlocking(request: Request): Response;
 }
 
-interface Params {
-  readonly headers?: Readonly<Record<string, string>>;
-  readonly tags?: Tags;
-  readonly timeout?: string | number;
-  readonly responseType?: 'text';
-}
+/** Provides the common parts of `k6`, `k6/http`, `k6/metrics`, `k6/execution`, and `k6/timers`. */
+export function provideModules(host: Host): void {
+  const groups: string[] = [];
+  const metadata: Record<string, string> = {};
 
-/**
- * Provides the modules `k6`, `k6/http`, `k6/metrics`, `k6/execution` and `k6/timers`, as far as the scripts in load/
- * use them.
- */
-export function provideModules(metrics: Metrics): void {
+  function readTags(): Tags {
+    if (host.task === undefined)
+      throw new Error('k6 allows requests, checks, groups, and values of metrics only inside a function.');
+    const { name, scenario } = host.task;
+    const group = [...(scenario ? [] : [name]), ...groups].map((each) => `::${each}`).join('');
+    return { group, ...(scenario && { scenario: scenario.name }) };
+  }
+
+  function add(metric: string, value: number | boolean, tags?: Tags): void {
+    host.onPoint({ metric, value: Number(value), tags: { ...readTags(), ...tags }, metadata });
+  }
+
+  function check<T>(value: T, checks: Readonly<Record<string, unknown>>, tags?: Tags): boolean {
+    const results = Object.entries(checks).map(([name, condition]) => {
+      refuseLikeK6('check', name, condition);
+      let passes = false;
+      try {
+        passes = Boolean(typeof condition === 'function' ? condition(value) : condition);
+      } finally {
+        add('checks', passes, { ...tags, check: name });
+      }
+      return passes;
+    });
+    return results.every(Boolean);
+  }
+
+  function group<T>(name: string, work: () => T): T {
+    refuseLikeK6('group', name, work);
+    groups.push(name);
+    const beganMs = performance.now();
+    try {
+      return work();
+    } finally {
+      add('group_duration', performance.now() - beganMs);
+      groups.pop();
+    }
+  }
+
   const metric = (type: MetricType) =>
     class {
-      readonly #name: string;
+      readonly name: string;
       constructor(name: string) {
-        this.#name = name;
-        metrics.define(name, type);
+        if (host.task !== undefined) throw new Error('k6 allows new metrics only outside of functions.');
+        this.name = name;
+        host.metrics.push([name, type]);
       }
-      add(value: number, tags?: Tags): void {
-        metrics.add(this.#name, value, tags);
+      add(value: number | boolean, tags?: Tags): void {
+        add(this.name, value, tags);
       }
     };
 
-  const check = <T>(value: T, checks: Readonly<Record<string, (value: T) => boolean>>) =>
-    Object.entries(checks)
-      .map(([name, holds]) => {
-        const passes = holds(value);
-        metrics.add('checks', Number(passes), { check: name });
-        return passes;
-      })
-      .every(Boolean);
-
-  const asyncRequest = async (method: string, url: string, body: string | null, params: Params) => {
-    const { headers, tags = {}, timeout = '60s', responseType, ...others } = params;
-    rejectOthers('parameter of requests', others);
-    const begin = performance.now();
-    const response = await request(url, {
-      method,
-      body,
-      headers,
-      signal: AbortSignal.timeout(milliseconds(timeout)),
-    });
-    const isFailure = response.status < 200 || response.status >= 400;
-    const all = { ...tags, method, status: `${response.status}`, expected_response: `${!isFailure}` };
-    metrics.add('http_reqs', 1, all);
-    metrics.add('http_req_duration', performance.now() - begin, all);
-    metrics.add('http_req_failed', Number(isFailure), all);
-    return response;
-  };
-
-  const scenario = {
-    get iterationInTest(): number {
-      const number = iterations.getStore();
-      if (number === undefined) throw new Error('There is no scenario in setup.');
-      return number;
+  const execution = {
+    vu: { idInTest: host.id, metrics: { metadata } },
+    get scenario() {
+      if (host.task?.scenario === undefined) throw new Error('There is no scenario outside of an iteration.');
+      return host.task.scenario;
     },
   };
 
+  const { sendBlocking, onPoint } = host;
   const modules: Readonly<Record<string, Record<string, unknown>>> = {
-    k6: { check },
-    'k6/http': { default: { asyncRequest } },
-    'k6/metrics': { Counter: metric('counter'), Trend: metric('trend') },
-    'k6/execution': { default: { scenario } },
+    k6: { check, fail, group, sleep: (seconds: number) => Bun.sleepSync(Math.max(0, seconds * 1_000)) },
+    'k6/http': { default: makeHttp({ readTags, sendBlocking, send: (request) => send(request, onPoint) }) },
+    'k6/metrics': { Counter: metric('counter'), Rate: metric('rate'), Trend: metric('trend') },
+    'k6/execution': { default: execution },
     'k6/timers': { setTimeout },
   };
   plugin({
@@ -86,22 +98,12 @@ export function provideModules(metrics: Metrics): void {
   });
 }
 
-/** Sends a request without following redirects. Like in k6, the status is 0 if there is no response. */
-async function request(url: string, init: RequestInit) {
-  try {
-    const response = await fetch(url, { ...init, redirect: 'manual' });
-    // Like Go, and so k6, writes `change-token` as `Change-Token`.
-    const toName = (name: string) => name.replace(/(^|-)[a-z]/g, (letter) => letter.toUpperCase());
-    const headers = [...response.headers].map(([name, value]) => [toName(name), value]);
-    return { status: response.status, body: await response.text(), headers: Object.fromEntries(headers) };
-  } catch {
-    return { status: 0, body: '', headers: {} };
-  }
+function fail(message: string): never {
+  throw new Error(message);
 }
 
-/** Throws if there are members that only k6 knows. */
-export function rejectOthers(what: string, others: object): void {
-  const names = Object.keys(others);
-  if (names.length > 0)
-    throw new Error(`This runner does not know the ${what} ${names.join(', ')}. k6 does.`);
+function refuseLikeK6(kind: 'check' | 'group', name: string, callback: unknown): void {
+  if (name.includes('::')) throw new Error(`k6 refuses "::" in the name of the ${kind} "${name}".`);
+  if (types.isAsyncFunction(callback))
+    throw new Error(`k6 refuses an async function for the ${kind} "${name}".`);
 }

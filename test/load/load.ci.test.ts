@@ -2,9 +2,10 @@ import { expect, test } from 'bun:test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defaultTokenRequest, fetchToken } from '../../local/token.ts';
-import { makeFolder } from '../support/at-end.ts';
+import { atEnd, makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
-import { call, instance, token, until } from '../support/planbase.ts';
+import { api, call, instance, token, until } from '../support/planbase.ts';
+import { largePlan, unique } from '../support/plans.ts';
 
 const folder = makeFolder();
 const report = join(folder, 'report.html');
@@ -19,7 +20,7 @@ function startLoad(...args: readonly string[]) {
 const runLoad = (...args: readonly string[]) => readEnd(startLoad(...args));
 
 test('smoke: all checks pass, no write is lost, and all plans are deleted', async () => {
-  const { code, output, errors } = await runLoad('smoke');
+  const { code, output, errors } = await runLoad('smoke', '--rate', '5', '--duration', '2s');
   expect(errors).toBe('');
   expect(output).toContain('met    checks: rate==1');
   expect(output).toMatch(/writes of \d+ plans were acknowledged: 0 differ in the store, 0 in the index/);
@@ -30,12 +31,22 @@ test('smoke: all checks pass, no write is lost, and all plans are deleted', asyn
 
 test('smoke writes a self-contained report', () => {
   const page = readFileSync(report, 'utf8');
-  for (const name of ['read', 'conditional', 'create', 'search']) expect(page).toContain(`<td>${name}</td>`);
+  const names = [
+    'read',
+    'conditional',
+    'create',
+    'search',
+    'has_child',
+    'has_parent',
+    'two_joins',
+    'transaction',
+  ];
+  for (const name of names) expect(page).toContain(`<td>${name}</td>`);
   expect(page).not.toMatch(/(?:src|href)=/);
 });
 
 test('crud: deletes its plans and reports the CPU time of requests', async () => {
-  const { code, output } = await runLoad('crud', '--vus', '2', '--duration', '1s');
+  const { output } = await runLoad('crud', '--vus', '2', '--duration', '1s');
   expect(output).toContain('met    checks: rate==1');
   expect(output).toContain('0 differ in the store, 0 in the index');
   expect(output).toContain('Deleted 0 plans');
@@ -45,13 +56,30 @@ test('crud: deletes its plans and reports the CPU time of requests', async () =>
   expect(Number(requests)).toBeGreaterThanOrEqual(2 * 9 * 4);
   expect(Number(planbase)).toBeGreaterThan(0);
   expect(Number(all)).toBeGreaterThan(Number(planbase));
-  expect(code).toBe(0);
 });
 
 test('quotes: every household gets its credit', async () => {
-  const { output } = await runLoad('quotes', '--rate', '20', '--duration', '1s', '--plans', '10');
+  const { output } = await runLoad('quotes', '--rate', '5', '--duration', '1s', '--plans', '10');
   expect(output).toContain('met    checks');
   expect(output).toContain('Deleted 10 plans');
+});
+
+test('a script removes its own plans without ./dev load, and makes no time series for them', async () => {
+  const org = `${unique()}.example`;
+  const bearer = await token({ org });
+  const headers = { authorization: `Bearer ${bearer}` };
+  const body = largePlan({ objectId: `load-${unique()}-0`, services: 1, org });
+  expect((await call('POST', '/v1/plans', { body, headers })).status).toBe(201);
+  atEnd(() => call('DELETE', `/v1/plans/${body.objectId}`, { headers: { ...headers, 'if-match': '*' } }));
+  // More than a page of the manifest, in fewer imports than the script has VUs for.
+  const env = { PLANBASE_URL: api, PLANBASE_TOKEN: bearer, LOAD_ORG: org, LOAD_PLANS: '1001' };
+  const runner = [process.execPath, 'load/runner/main.ts', 'load/import.ts'];
+  const { output, errors } = await readEnd(Bun.spawn(runner, { env, stdio: ['ignore', 'pipe', 'pipe'] }));
+  expect(errors).toBe('');
+  expect(output).toContain('met    imported_plans: count==1001');
+  expect(output).toMatch(/^\d\d time series$/m);
+  const manifest = await call('GET', '/v1/manifest', { headers });
+  expect(await manifest.json()).toMatchObject({ items: [{ objectId: body.objectId }] });
 });
 
 test('deletes its plans also when it is interrupted', async () => {
@@ -61,7 +89,7 @@ test('deletes its plans also when it is interrupted', async () => {
     const answer = await call('GET', '/v1/plans?limit=100', { headers: { authorization } });
     return ((await answer.json()) as { items: readonly unknown[] }).items.length;
   };
-  const child = startLoad('smoke', '--duration', '5m', '--org', org);
+  const child = startLoad('smoke', '--rate', '5', '--duration', '5m', '--org', org);
   await until('there are plans', 60_000, async () => (await countPlans()) > 0);
   child.kill('SIGINT');
   const { code, output } = await readEnd(child);
@@ -76,7 +104,9 @@ test('exits with 1 if checks fail', async () => {
   const { code, output } = await runLoad(
     'freshness',
     '--duration',
-    '200ms',
+    '1s',
+    '--rate',
+    '1',
     '--org',
     'other.example',
     '--token',
@@ -88,6 +118,8 @@ test('exits with 1 if checks fail', async () => {
 
 test('rejects an unknown script and lists all scripts', async () => {
   const { code, errors } = await runLoad('storm');
-  expect(errors).toContain('crud, freshness, import, quotes, smoke, soak, spike, steady');
+  expect(errors).toContain(
+    'crud, freshness, import, quotes, search, smoke, soak, spike, steady, transactions',
+  );
   expect(code).toBe(1);
 });

@@ -17,9 +17,11 @@ export const load = defineCommand(
       'Runs a k6 script from load/ against a running instance or another API, with k6 if it is installed, otherwise ' +
       'with the built-in runner. Then checks every acknowledged write, writes a report, and ' +
       'deletes the plans. See docs/testing.md.',
-    operands: [['SCRIPT', 'smoke, steady, spike, soak, freshness, quotes, import or crud.']],
+    operands: [
+      ['SCRIPT', 'smoke, steady, spike, soak, search, transactions, freshness, quotes, import, or crud.'],
+    ],
     options: {
-      rate: { value: 'N', text: 'Requests per second. The default depends on the script.' },
+      rate: { value: 'N', text: 'Iterations per second. The default depends on the script.' },
       duration: { value: '3m', text: 'Duration of the load, such as 90s or 3m.' },
       vus: { value: 'N', text: 'Number of concurrent clients for crud.' },
       plans: {

@@ -10,7 +10,7 @@ export class Acknowledged {
   /** Number of acknowledged writes. */
   writes = 0;
 
-  add({ metric, tags: { plan, etag } }: Point): void {
+  add({ metric, metadata: { plan, etag } }: Point): void {
     if (plan === undefined) return;
     if (metric === 'acknowledged') {
       this.writes += 1;

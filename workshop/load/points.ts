@@ -8,6 +8,7 @@ export interface Point {
   readonly timeMs: number;
   readonly value: number;
   readonly tags: Readonly<Record<string, string>>;
+  readonly metadata: Readonly<Record<string, string>>;
 }
 
 /** Reads the points of a file and skips lines of other types. */
@@ -18,9 +19,10 @@ export async function* readPoints(path: string): AsyncGenerator<Point> {
     const { type, metric, data } = JSON.parse(line) as {
       type: string;
       metric: string;
-      data: { time: string; value: number; tags?: Record<string, string> };
+      data: { time: string; value: number; tags?: Point['tags']; metadata?: Point['metadata'] };
     };
     if (type !== 'Point') continue;
-    yield { metric, timeMs: Date.parse(data.time), value: data.value, tags: data.tags ?? {} };
+    const { time, value, tags, metadata } = data;
+    yield { metric, timeMs: Date.parse(time), value, tags: tags ?? {}, metadata: metadata ?? {} };
   }
 }

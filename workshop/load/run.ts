@@ -64,6 +64,7 @@ export async function runLoad(
         PLANBASE_URL: api.url,
         PLANBASE_TOKEN: api.token,
         LOAD_ORG: org,
+        LOAD_KEEP: 'true',
         ...request.variables,
       },
       stdio: ['ignore', 'inherit', 'inherit'],
