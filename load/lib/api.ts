@@ -88,7 +88,7 @@ export function createQuote(body: Schemas['QuoteRequest']): Schemas['Quote'] | u
 /** Imports plans, and throws if not all were written. */
 export function importPlans(plans: readonly Plan[]): Written[] {
   const results = sendLines('import', plans);
-  const written = results.flatMap(({ objectId: id, etag }) => (id && etag ? [{ id, etag }] : []));
+  const written = results.flatMap((line) => ('etag' in line ? [{ id: line.objectId, etag: line.etag }] : []));
   for (const { id, etag } of written) recordWrite(id, etag);
   requireAll('import', plans, results);
   return written;
