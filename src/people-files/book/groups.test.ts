@@ -258,6 +258,7 @@ test.each([
     'insurer-leaving',
     'Choosing a Marketplace plan now takes a life event.',
   ],
+  ['2027-03-02', calm, { people: [{ age: 65 }] }, 'turning-65', ''],
 ])('on %s, only those who can still switch are urged to (%#)', async (day, plans, client, name, due) => {
   expect(listGroups(await renewAll(plans, [client], on(day)))).toMatchObject([{ name, due }]);
 });

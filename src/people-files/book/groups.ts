@@ -144,7 +144,9 @@ const nameDay = (day: Day): string => toMonthAndDay(new Date(day), 'en');
 function describeDue(rows: readonly Renewed[]): string {
   const [first, other] = [...new Set(rows.flatMap((row) => findCallDeadline(row) ?? []))].sort();
   if (first === undefined)
-    return rows.every(isTooLate) ? 'Choosing a Marketplace plan now takes a life event.' : '';
+    return rows.every(isTooLate) && rows.some(({ conclusion }) => !conclusion?.isAllMedicare)
+      ? 'Choosing a Marketplace plan now takes a life event.'
+      : '';
   const [start, ...otherStarts] = new Set(
     rows.filter(({ deadline }) => deadline === first).map(findCallStart),
   );
