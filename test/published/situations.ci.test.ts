@@ -302,6 +302,12 @@ test('a saved client who loses coverage keeps that deadline and start in the pro
   );
 });
 
+test('the 90 days after Medicaid are named once', async () => {
+  await open('2027-04-12', `zipCode=${houston}&age=33&income=26000&coverageEnds=2027-01-31`);
+  await page.getByText('Your 60 days to enroll ended').waitFor();
+  expect((await page.getByRole('main').innerText()).match(/90 days/g)).toHaveLength(1);
+});
+
 test('an employee is left out on every view, and can come back', async () => {
   await open(december, `zipCode=${houston}&age=36&age=34&income=40000&jobOffer=0_120_950`);
   expect(await readFirstScreen()).toMatch(/best for you \(36\).*only for the person age 34/);

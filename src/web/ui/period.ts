@@ -23,7 +23,7 @@ export const noteShortYear = (months = 12): string[] =>
   months === 12
     ? []
     : [
-        t('Totals are {period}. The whole deductible applies, and starts over in January.', {
+        t('Totals are for coverage {period}. The whole deductible applies, and starts over in January.', {
           period: describePeriod(months),
         }),
       ];

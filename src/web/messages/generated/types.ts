@@ -100,7 +100,7 @@ export interface Texts {
   "in {last}": { last: string | number };
   "from {first} to {last}": { first: string | number; last: string | number };
   "What you would pay {period}": { period: string | number };
-  "Totals are {period}. The whole deductible applies, and starts over in January.": { period: string | number };
+  "Totals are for coverage {period}. The whole deductible applies, and starts over in January.": { period: string | number };
   "Coverage starts": {  };
   "I’m losing other coverage": {  };
   "Last day of that coverage": {  };
@@ -422,7 +422,7 @@ export interface Texts {
   "Enrolling now takes a life event.": {  };
   "Losing other coverage is one.": {  };
   "in total": {  };
-  "Totals are {period}.": { period: string | number };
+  "Totals are for coverage {period}.": { period: string | number };
   "Enroll now for {year}": { year: string | number };
   "Needs a life event": {  };
   "You can still switch by {day}, for coverage from {start}. Keep paying for your plan until then.": { day: string | number; start: string | number };
@@ -724,6 +724,7 @@ export interface Texts {
   "It has no {year} plans here.": { year: string | number };
   "{issuer} has no {year} plans here.": { issuer: string | number; year: string | number };
   "Your insurer is leaving.": {  };
+  "Your insurer has left.": {  };
   "Your plan does not renew for {year}.": { year: string | number };
   "You lose your tax credit in {year}.": { year: string | number };
   "We cannot tell what you’d pay in {year}.": { year: string | number };

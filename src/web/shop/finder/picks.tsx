@@ -62,7 +62,8 @@ export function Picks(props: { readonly query: Query; readonly quote: Quote; rea
 export const describeCredit = (quote: Quote): string =>
   join(
     describePrices(quote),
-    (quote.months ?? 12) < 12 && t('Totals are {period}.', { period: describePeriod(quote.months) }),
+    (quote.months ?? 12) < 12 &&
+      t('Totals are for coverage {period}.', { period: describePeriod(quote.months) }),
   );
 
 function describePrices(quote: Quote): string {

@@ -1,4 +1,9 @@
-import { type Calendar, type Loss, listStarts } from '../../../plan/enrollment/calendar.ts';
+import {
+  type Calendar,
+  isTimeForNextYear,
+  type Loss,
+  listStarts,
+} from '../../../plan/enrollment/calendar.ts';
 import { type Day, toYear } from '../../../plan/enrollment/days.ts';
 import { join } from '../../../plan/sentences.ts';
 import type { Quote } from '../../../plan/types.ts';
@@ -22,7 +27,7 @@ export function Timing({ query, quote, calendar }: Props & { readonly calendar: 
   const isShort = (quote.months ?? 12) < 12;
   return (
     <>
-      {loss && <Note text={describeLoss(loss)} />}
+      {loss && <Note text={describeLoss(loss, calendar)} />}
       {(status === 'closed' || status === 'other-start') && (
         <Note
           icon="calendar"
@@ -44,7 +49,8 @@ export function Timing({ query, quote, calendar }: Props & { readonly calendar: 
   );
 }
 
-function describeLoss({ isOver, lastDay, ifMedicaid }: Loss): string {
+function describeLoss({ isOver, lastDay, ifMedicaid }: Loss, calendar: Calendar): string {
+  const isInDeadline = calendar.status === 'closed' && !isTimeForNextYear(calendar);
   return join(
     isOver
       ? t('Your 60 days to enroll ended on {day}.', { day: toDayName(lastDay) })
@@ -52,7 +58,8 @@ function describeLoss({ isOver, lastDay, ifMedicaid }: Loss): string {
           'Offered COBRA? Compare its premium, count the deductible that you have already met, and know that dropping it later gives you no right to enroll.',
         ),
     ifMedicaid
-      ? join(t('If you lost Medicaid or CHIP, you have 90 days.'), describeChance(ifMedicaid))
+      ? !isInDeadline &&
+          join(t('If you lost Medicaid or CHIP, you have 90 days.'), describeChance(ifMedicaid))
       : t('After Medicaid or CHIP, you may have 90 days to enroll instead of 60.'),
   );
 }

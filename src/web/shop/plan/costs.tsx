@@ -5,7 +5,7 @@ import type { Query } from '../../address/query.ts';
 import { say, t } from '../../messages/language.ts';
 import { Axis, BarKey, CostBar, toScale } from '../../ui/cost-bar.tsx';
 import { type Figure, Figures } from '../../ui/figures.tsx';
-import { noteShortYear, titleCosts } from '../../ui/period.ts';
+import { titleCosts } from '../../ui/period.ts';
 import type { QuotedPlan } from '../finder/quotes.ts';
 import { listFigures, noteCovered } from './figures.ts';
 
@@ -32,9 +32,9 @@ export function Costs(props: {
           <CostBar of={costs} scale={toScale([offer.item])} />
           <Axis scale={toScale([offer.item])} />
           <BarKey />
-          {noteShortYear(costs.months).map((text) => (
-            <small key={text}>{text}</small>
-          ))}
+          {costs.months < 12 && (
+            <small>{t('The whole deductible applies, and starts over in January.')}</small>
+          )}
           {offer.item.notes?.filter(isMinor).map((note) => (
             <small key={note.code}>{say.planNote(note)}</small>
           ))}

@@ -1,14 +1,15 @@
 import { expect, test } from 'bun:test';
 import { findQuoteCalendar } from '../../../plan/enrollment/quote-calendar.ts';
 import { askRenewal, plan } from '../../../plan/renewal/renewal.fixture.ts';
+import { concludeRenewal } from './conclusion.ts';
 import { toRenewing } from './renewing.ts';
 
 const own = plan('A1', 600);
 const [cheap, dear] = [plan('B1', 500), plan('B1', 700)];
 
-function renew(plans, overrides) {
+function renew(plans, overrides, today = '2026-11-27') {
   const { request, quote } = askRenewal(plans, overrides);
-  return toRenewing(request, quote, findQuoteCalendar('2026-11-27', request, quote));
+  return toRenewing(request, quote, findQuoteCalendar(today, request, quote));
 }
 
 test('the plan that the conclusion is about comes first', () => {
@@ -16,4 +17,9 @@ test('the plan that the conclusion is about comes first', () => {
   expect(names([own, cheap])).toEqual(['B1', 'A1']);
   expect(names([own, dear])).toEqual(['A1', 'B1']);
   expect(names([own, cheap], { people: [{ age: 65 }] })).toEqual(['A1']);
+});
+
+test('from January 1, the insurer has left', () => {
+  const titles = ['2026-12-31', '2027-01-01'].map((day) => concludeRenewal(renew([cheap], {}, day)).title);
+  expect(titles).toEqual(['Your insurer is leaving.', 'Your insurer has left.']);
 });

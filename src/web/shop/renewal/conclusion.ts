@@ -2,6 +2,7 @@
 
 import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import { isClosed } from '../../../plan/enrollment/calendar.ts';
+import { toYear } from '../../../plan/enrollment/days.ts';
 import { say, t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
 import { describePremium, describeSaving, describeStaying } from '../../ui/advice.ts';
@@ -23,7 +24,11 @@ export function concludeRenewal(renewing: Renewing): Headline {
         issuer === undefined
           ? t('It has no {year} plans here.', { year })
           : t('{issuer} has no {year} plans here.', { issuer, year });
-      return { title: t('Your insurer is leaving.'), text: `${gone} ${urgeToChoose(renewing)}` };
+      const hasLeft = toYear(renewing.calendar.today) >= year;
+      return {
+        title: t(hasLeft ? 'Your insurer has left.' : 'Your insurer is leaving.'),
+        text: `${gone} ${urgeToChoose(renewing)}`,
+      };
     }
     case 'plan-ends':
       return { title: t('Your plan does not renew for {year}.', { year }), text: urgeToChoose(renewing) };
