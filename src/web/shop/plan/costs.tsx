@@ -32,7 +32,7 @@ export function Costs(props: {
           <CostBar of={costs} scale={toScale([offer.item])} />
           <Axis scale={toScale([offer.item])} />
           <BarKey />
-          {costs.months < 12 && (
+          {(costs.months ?? 12) < 12 && (
             <small>{t('The whole deductible applies, and starts over in January.')}</small>
           )}
           {offer.item.notes?.filter(isMinor).map((note) => (
