@@ -4685,6 +4685,30 @@ components:
         generation:
           type: string
           description: The name of the live search index. Absent until a consumer has created one.
+        elasticsearch:
+          type: object
+          description: What Elasticsearch told this API process within the last three seconds.
+          additionalProperties: false
+          required: [nodes]
+          properties:
+            nodes:
+              type: array
+              description: One item for each address in `ELASTICSEARCH_URLS`. A load balancer counts as one node.
+              items:
+                type: object
+                additionalProperties: false
+                required: [address, isUp]
+                properties:
+                  address: { type: string, description: Host and port. }
+                  name: { type: string, description: The node's name; absent if it has never answered this process. }
+                  isUp: { type: boolean, description: Whether it answered within two seconds and accepted the credentials. }
+                  reason: { type: string, description: Why it is not up. }
+            health:
+              type: string
+              enum: [green, yellow, red]
+              description: >-
+                The health of the search index; absent if no node reported it. `yellow`: a replica is missing, as it
+                always is with one node. `red`: all or part of the index is unavailable.
         search: { $ref: '#/components/schemas/Backlog' }
         history: { $ref: '#/components/schemas/Backlog' }
         stream:

@@ -1,6 +1,7 @@
 import type { Principal } from '../auth/principal.ts';
 import type { Config } from '../config.ts';
 import type { Search } from '../es/client.ts';
+import type { NodeWatch } from '../es/node-watch.ts';
 import { Failure } from '../lib/failure.ts';
 import type { SharedLimit } from '../limits/shared-limit.ts';
 import type { Markets } from '../markets/markets.ts';
@@ -32,6 +33,7 @@ export type Limits = Readonly<
 export interface Context extends Pick<Config, HandlerSettings> {
   readonly store: Store;
   readonly search: Search;
+  readonly nodes: NodeWatch;
   /** Why this process refuses to use its engines; undefined while it does not refuse. */
   readonly identity: { readonly refusal: string | undefined };
   /** Why Elasticsearch or an identity provider keeps this new process from becoming ready. */

@@ -7,6 +7,7 @@ import { openSearch } from '../es/client.ts';
 import { extendHistoryMapping } from '../es/history-index.ts';
 import { watchLiveFields } from '../es/live-fields.ts';
 import { findNodeRefusal } from '../es/node-refusal.ts';
+import { type Node, NodeWatch } from '../es/node-watch.ts';
 import type { Limits } from '../handlers/context.ts';
 import { createCounts } from '../handlers/counts.ts';
 import { furtherFaults, handlers } from '../handlers/operations/all.ts';
@@ -110,7 +111,11 @@ export async function runApi(
   const limits = toLimits(config);
   const cursors = new OpenCursors(concurrencyLimit(config.searchCursors, config.searchCursorsPerOrg));
   const { keys, authenticate } = openAuthentication(config, logger, extractBearer);
-  const access = new AccessCheck(listDependencies(config, names, keys), logger);
+  const nodes = openNodes(config, names);
+  const nodeWatch = new NodeWatch(nodes);
+  // Learns the names of the nodes while they are up.
+  void nodeWatch.read();
+  const access = new AccessCheck(listDependencies(nodes, keys), logger);
   const checking = access.run(accessRetryMs, stopping);
   const { publicOrg, trustedProxies } = config;
   const server = createServer({
@@ -119,6 +124,7 @@ export async function runApi(
     context: {
       store,
       search,
+      nodes: nodeWatch,
       identity: gate,
       access,
       feed,
@@ -204,13 +210,17 @@ export async function runApi(
   await stopHealth?.();
 }
 
-function listDependencies(config: Config, names: Names, keys: readonly IssuerKeys[]): Dependency[] {
-  // Each URL has its own credentials and certificate.
-  const nodes = config.elasticsearchUrls.map((url) =>
-    openSearch([url], searchTimeoutMs, names, config.elasticsearchApiKey),
-  );
+/** Each URL has its own credentials and certificate. */
+function openNodes({ elasticsearchUrls, elasticsearchApiKey }: Config, names: Names): Node[] {
+  return elasticsearchUrls.map((url) => ({
+    url,
+    search: openSearch([url], searchTimeoutMs, names, elasticsearchApiKey),
+  }));
+}
+
+function listDependencies(nodes: readonly Node[], keys: readonly IssuerKeys[]): Dependency[] {
   return [
-    ...nodes.map((node) => ({ name: 'Elasticsearch', findRefusal: () => findNodeRefusal(node) })),
+    ...nodes.map(({ search }) => ({ name: 'Elasticsearch', findRefusal: () => findNodeRefusal(search) })),
     ...keys.map((each) => ({ name: 'The identity provider', findRefusal: () => each.findRefusal() })),
   ];
 }

@@ -17,8 +17,11 @@ import { settingWarnings } from '../../store/shared-settings.ts';
 import type { Context } from '../context.ts';
 
 /** `GET /v1/pipeline` */
-export const getPipeline: Handlers<Context>['getPipeline'] = async (_request, { store, identity, waits }) => {
+export const getPipeline: Handlers<Context>['getPipeline'] = async (_request, context) => {
+  const { store, identity, waits, nodes } = context;
   waits.look();
+  // First, because it can take two seconds, by which the other figures would be old.
+  const elasticsearch = await nodes.read();
   const [numbers, pauses, durability, clock, settings] = await Promise.all([
     readPipeline(store),
     readPauses(store),
@@ -39,6 +42,7 @@ export const getPipeline: Handlers<Context>['getPipeline'] = async (_request, { 
         ...(identity.refusal !== undefined && { refusal: identity.refusal }),
       },
       ...(generation !== undefined && { generation }),
+      elasticsearch,
       search: { pending: search.pending, failed: search.failed, ...since(search.oldest) },
       history: { pending: history.pending, failed: history.failed, ...since(history.oldest) },
       stream: {

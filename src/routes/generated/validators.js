@@ -9470,7 +9470,7 @@ function validate1420(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkPipeline = validate1421;
-var schema741 = { "type": "object", "additionalProperties": false, "required": ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "store": { "type": "object", "additionalProperties": false, "properties": { "id": { "type": "string" }, "refusal": { "type": "string" } } }, "generation": { "type": "string" }, "search": { "$ref": "#/$defs/Backlog" }, "history": { "$ref": "#/$defs/Backlog" }, "stream": { "type": "object", "additionalProperties": false, "required": ["entries", "bytes", "limitBytes"], "properties": { "entries": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "oldestAt": { "type": "string", "format": "date-time" }, "newestAt": { "type": "string", "format": "date-time" } } }, "memory": { "type": "object", "additionalProperties": false, "required": ["usedBytes", "warnings"], "properties": { "usedBytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "durability": { "type": "object", "additionalProperties": false, "required": ["evictionPolicy", "appendOnly", "warnings"], "properties": { "evictionPolicy": { "type": "string" }, "appendOnly": { "type": "boolean" }, "fsync": { "type": "string" }, "replicas": { "type": "object", "additionalProperties": false, "required": ["required", "known"], "properties": { "required": { "type": "integer", "minimum": 0 }, "known": { "type": "integer", "minimum": 0 } } }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "clock": { "type": "object", "additionalProperties": false, "required": ["offsetSeconds", "warnings"], "properties": { "offsetSeconds": { "type": "number" }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "settings": { "type": "object", "additionalProperties": false, "required": ["warnings"], "properties": { "warnings": { "type": "array", "items": { "type": "string" } } } }, "rebuild": { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "plans", "rejected"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejected": { "type": "integer", "minimum": 0 } } }, "relay": { "type": "object", "additionalProperties": false, "properties": { "waiting": { "type": "integer", "minimum": 0 }, "oldestAt": { "type": "string", "format": "date-time" }, "oldestAgeSeconds": { "type": "number", "minimum": 0 } } }, "broker": { "type": "object", "additionalProperties": false, "required": ["observedAt", "queues", "deadLetters"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "queues": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "messages"], "properties": { "name": { "type": "string" }, "messages": { "type": "integer", "minimum": 0 } } } }, "deadLetters": { "type": "integer", "minimum": 0 } } }, "deadLetters": { "type": "object", "additionalProperties": false, "required": ["stored", "bytes", "redriving"], "properties": { "stored": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "redriving": { "type": "integer", "minimum": 0 } } }, "pauses": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["process", "part", "reason", "since", "seenAt"], "properties": { "process": { "type": "string" }, "part": { "type": "string" }, "reason": { "type": "string" }, "since": { "type": "string", "format": "date-time" }, "seenAt": { "type": "string", "format": "date-time" } } } }, "historyLost": { "type": "object", "additionalProperties": false, "required": ["foundAt", "before"], "properties": { "foundAt": { "type": "string", "format": "date-time" }, "before": { "type": "string", "format": "date-time" } } }, "drift": { "type": "object", "additionalProperties": false, "required": ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "buckets": { "type": "integer", "minimum": 0 }, "plans": { "type": "integer", "minimum": 0 }, "documents": { "type": "integer", "minimum": 0 }, "behind": { "type": "integer", "minimum": 0 }, "repairs": { "type": "integer", "minimum": 0 } } } } };
+var schema741 = { "type": "object", "additionalProperties": false, "required": ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "store": { "type": "object", "additionalProperties": false, "properties": { "id": { "type": "string" }, "refusal": { "type": "string" } } }, "generation": { "type": "string" }, "elasticsearch": { "type": "object", "additionalProperties": false, "required": ["nodes"], "properties": { "nodes": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["address", "isUp"], "properties": { "address": { "type": "string" }, "name": { "type": "string" }, "isUp": { "type": "boolean" }, "reason": { "type": "string" } } } }, "health": { "type": "string", "enum": ["green", "yellow", "red"] } } }, "search": { "$ref": "#/$defs/Backlog" }, "history": { "$ref": "#/$defs/Backlog" }, "stream": { "type": "object", "additionalProperties": false, "required": ["entries", "bytes", "limitBytes"], "properties": { "entries": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "oldestAt": { "type": "string", "format": "date-time" }, "newestAt": { "type": "string", "format": "date-time" } } }, "memory": { "type": "object", "additionalProperties": false, "required": ["usedBytes", "warnings"], "properties": { "usedBytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "durability": { "type": "object", "additionalProperties": false, "required": ["evictionPolicy", "appendOnly", "warnings"], "properties": { "evictionPolicy": { "type": "string" }, "appendOnly": { "type": "boolean" }, "fsync": { "type": "string" }, "replicas": { "type": "object", "additionalProperties": false, "required": ["required", "known"], "properties": { "required": { "type": "integer", "minimum": 0 }, "known": { "type": "integer", "minimum": 0 } } }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "clock": { "type": "object", "additionalProperties": false, "required": ["offsetSeconds", "warnings"], "properties": { "offsetSeconds": { "type": "number" }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "settings": { "type": "object", "additionalProperties": false, "required": ["warnings"], "properties": { "warnings": { "type": "array", "items": { "type": "string" } } } }, "rebuild": { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "plans", "rejected"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejected": { "type": "integer", "minimum": 0 } } }, "relay": { "type": "object", "additionalProperties": false, "properties": { "waiting": { "type": "integer", "minimum": 0 }, "oldestAt": { "type": "string", "format": "date-time" }, "oldestAgeSeconds": { "type": "number", "minimum": 0 } } }, "broker": { "type": "object", "additionalProperties": false, "required": ["observedAt", "queues", "deadLetters"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "queues": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "messages"], "properties": { "name": { "type": "string" }, "messages": { "type": "integer", "minimum": 0 } } } }, "deadLetters": { "type": "integer", "minimum": 0 } } }, "deadLetters": { "type": "object", "additionalProperties": false, "required": ["stored", "bytes", "redriving"], "properties": { "stored": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "redriving": { "type": "integer", "minimum": 0 } } }, "pauses": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["process", "part", "reason", "since", "seenAt"], "properties": { "process": { "type": "string" }, "part": { "type": "string" }, "reason": { "type": "string" }, "since": { "type": "string", "format": "date-time" }, "seenAt": { "type": "string", "format": "date-time" } } } }, "historyLost": { "type": "object", "additionalProperties": false, "required": ["foundAt", "before"], "properties": { "foundAt": { "type": "string", "format": "date-time" }, "before": { "type": "string", "format": "date-time" } } }, "drift": { "type": "object", "additionalProperties": false, "required": ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "buckets": { "type": "integer", "minimum": 0 }, "plans": { "type": "integer", "minimum": 0 }, "documents": { "type": "integer", "minimum": 0 }, "behind": { "type": "integer", "minimum": 0 }, "repairs": { "type": "integer", "minimum": 0 } } } } };
 var schema745 = { "type": "string", "enum": ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
 var pattern190 = new RegExp("^[0-9]{1,16}$", "u");
 function validate1422(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
@@ -9515,7 +9515,7 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
     }
     for (const key0 of Object.keys(data)) {
       if (!func3.call(schema741.properties, key0)) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["observedAt", "store", "generation", "search", "history", "stream", "memory", "durability", "clock", "settings", "rebuild", "relay", "broker", "deadLetters", "pauses", "historyLost", "drift"] }, message: "must NOT have additional properties" });
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["observedAt", "store", "generation", "elasticsearch", "search", "history", "stream", "memory", "durability", "clock", "settings", "rebuild", "relay", "broker", "deadLetters", "pauses", "historyLost", "drift"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.observedAt !== undefined && func3.call(data, "observedAt")) {
@@ -9555,56 +9555,126 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/generation", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
     }
-    if (data.search !== undefined && func3.call(data, "search")) {
-      let data5 = data.search;
+    if (data.elasticsearch !== undefined && func3.call(data, "elasticsearch")) {
+      let data5 = data.elasticsearch;
       if (data5 && typeof data5 == "object" && !Array.isArray(data5)) {
-        if (data5.pending === undefined || !func3.call(data5, "pending")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/search", keyword: "required", params: { missingProperty: "pending" }, message: "must have required property '" + "pending" + "'" });
-        }
-        if (data5.failed === undefined || !func3.call(data5, "failed")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/search", keyword: "required", params: { missingProperty: "failed" }, message: "must have required property '" + "failed" + "'" });
+        if (data5.nodes === undefined || !func3.call(data5, "nodes")) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/elasticsearch", keyword: "required", params: { missingProperty: "nodes" }, message: "must have required property '" + "nodes" + "'" });
         }
         for (const key2 of Object.keys(data5)) {
-          if (!(key2 === "pending" || key2 === "failed" || key2 === "oldestAt" || key2 === "oldestAgeSeconds")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/search", keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["pending", "failed", "oldestAt", "oldestAgeSeconds"] }, message: "must NOT have additional properties" });
+          if (!(key2 === "nodes" || key2 === "health")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/elasticsearch", keyword: "additionalProperties", params: { additionalProperty: key2, allowed: ["nodes", "health"] }, message: "must NOT have additional properties" });
           }
         }
-        if (data5.pending !== undefined && func3.call(data5, "pending")) {
-          let data6 = data5.pending;
-          if (!(typeof data6 == "number" && (!(data6 % 1) && !isNaN(data6)) && isFinite(data6))) {
+        if (data5.nodes !== undefined && func3.call(data5, "nodes")) {
+          let data6 = data5.nodes;
+          if (Array.isArray(data6)) {
+            const len0 = data6.length;
+            for (let i0 = 0;i0 < len0; i0++) {
+              let data7 = data6[i0];
+              if (data7 && typeof data7 == "object" && !Array.isArray(data7)) {
+                if (data7.address === undefined || !func3.call(data7, "address")) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/elasticsearch/nodes/" + i0, keyword: "required", params: { missingProperty: "address" }, message: "must have required property '" + "address" + "'" });
+                }
+                if (data7.isUp === undefined || !func3.call(data7, "isUp")) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/elasticsearch/nodes/" + i0, keyword: "required", params: { missingProperty: "isUp" }, message: "must have required property '" + "isUp" + "'" });
+                }
+                for (const key3 of Object.keys(data7)) {
+                  if (!(key3 === "address" || key3 === "name" || key3 === "isUp" || key3 === "reason")) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/elasticsearch/nodes/" + i0, keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["address", "name", "isUp", "reason"] }, message: "must NOT have additional properties" });
+                  }
+                }
+                if (data7.address !== undefined && func3.call(data7, "address")) {
+                  if (typeof data7.address !== "string") {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/elasticsearch/nodes/" + i0 + "/address", keyword: "type", params: { type: "string" }, message: "must be string" });
+                  }
+                }
+                if (data7.name !== undefined && func3.call(data7, "name")) {
+                  if (typeof data7.name !== "string") {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/elasticsearch/nodes/" + i0 + "/name", keyword: "type", params: { type: "string" }, message: "must be string" });
+                  }
+                }
+                if (data7.isUp !== undefined && func3.call(data7, "isUp")) {
+                  if (typeof data7.isUp !== "boolean") {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/elasticsearch/nodes/" + i0 + "/isUp", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
+                  }
+                }
+                if (data7.reason !== undefined && func3.call(data7, "reason")) {
+                  if (typeof data7.reason !== "string") {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/elasticsearch/nodes/" + i0 + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
+                  }
+                }
+              } else {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/elasticsearch/nodes/" + i0, keyword: "type", params: { type: "object" }, message: "must be object" });
+              }
+            }
+          } else {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/elasticsearch/nodes", keyword: "type", params: { type: "array" }, message: "must be array" });
+          }
+        }
+        if (data5.health !== undefined && func3.call(data5, "health")) {
+          let data12 = data5.health;
+          if (typeof data12 !== "string") {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/elasticsearch/health", keyword: "type", params: { type: "string" }, message: "must be string" });
+          }
+          if (!(data12 === "green" || data12 === "yellow" || data12 === "red")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/elasticsearch/health", keyword: "enum", params: { allowedValues: schema741.properties.elasticsearch.properties.health.enum }, message: "must be equal to one of the allowed values" });
+          }
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/elasticsearch", keyword: "type", params: { type: "object" }, message: "must be object" });
+      }
+    }
+    if (data.search !== undefined && func3.call(data, "search")) {
+      let data13 = data.search;
+      if (data13 && typeof data13 == "object" && !Array.isArray(data13)) {
+        if (data13.pending === undefined || !func3.call(data13, "pending")) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/search", keyword: "required", params: { missingProperty: "pending" }, message: "must have required property '" + "pending" + "'" });
+        }
+        if (data13.failed === undefined || !func3.call(data13, "failed")) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/search", keyword: "required", params: { missingProperty: "failed" }, message: "must have required property '" + "failed" + "'" });
+        }
+        for (const key4 of Object.keys(data13)) {
+          if (!(key4 === "pending" || key4 === "failed" || key4 === "oldestAt" || key4 === "oldestAgeSeconds")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/search", keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["pending", "failed", "oldestAt", "oldestAgeSeconds"] }, message: "must NOT have additional properties" });
+          }
+        }
+        if (data13.pending !== undefined && func3.call(data13, "pending")) {
+          let data14 = data13.pending;
+          if (!(typeof data14 == "number" && (!(data14 % 1) && !isNaN(data14)) && isFinite(data14))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/search/pending", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data6 == "number" && isFinite(data6)) {
-            if (data6 < 0 || isNaN(data6)) {
+          if (typeof data14 == "number" && isFinite(data14)) {
+            if (data14 < 0 || isNaN(data14)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/search/pending", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
         }
-        if (data5.failed !== undefined && func3.call(data5, "failed")) {
-          let data7 = data5.failed;
-          if (!(typeof data7 == "number" && (!(data7 % 1) && !isNaN(data7)) && isFinite(data7))) {
+        if (data13.failed !== undefined && func3.call(data13, "failed")) {
+          let data15 = data13.failed;
+          if (!(typeof data15 == "number" && (!(data15 % 1) && !isNaN(data15)) && isFinite(data15))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/search/failed", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data7 == "number" && isFinite(data7)) {
-            if (data7 < 0 || isNaN(data7)) {
+          if (typeof data15 == "number" && isFinite(data15)) {
+            if (data15 < 0 || isNaN(data15)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/search/failed", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
         }
-        if (data5.oldestAt !== undefined && func3.call(data5, "oldestAt")) {
-          let data8 = data5.oldestAt;
-          if (typeof data8 === "string") {
-            if (!formats4.validate(data8)) {
+        if (data13.oldestAt !== undefined && func3.call(data13, "oldestAt")) {
+          let data16 = data13.oldestAt;
+          if (typeof data16 === "string") {
+            if (!formats4.validate(data16)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/search/oldestAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/search/oldestAt", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data5.oldestAgeSeconds !== undefined && func3.call(data5, "oldestAgeSeconds")) {
-          let data9 = data5.oldestAgeSeconds;
-          if (typeof data9 == "number" && isFinite(data9)) {
-            if (data9 < 0 || isNaN(data9)) {
+        if (data13.oldestAgeSeconds !== undefined && func3.call(data13, "oldestAgeSeconds")) {
+          let data17 = data13.oldestAgeSeconds;
+          if (typeof data17 == "number" && isFinite(data17)) {
+            if (data17 < 0 || isNaN(data17)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/search/oldestAgeSeconds", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           } else {
@@ -9616,55 +9686,55 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.history !== undefined && func3.call(data, "history")) {
-      let data10 = data.history;
-      if (data10 && typeof data10 == "object" && !Array.isArray(data10)) {
-        if (data10.pending === undefined || !func3.call(data10, "pending")) {
+      let data18 = data.history;
+      if (data18 && typeof data18 == "object" && !Array.isArray(data18)) {
+        if (data18.pending === undefined || !func3.call(data18, "pending")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/history", keyword: "required", params: { missingProperty: "pending" }, message: "must have required property '" + "pending" + "'" });
         }
-        if (data10.failed === undefined || !func3.call(data10, "failed")) {
+        if (data18.failed === undefined || !func3.call(data18, "failed")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/history", keyword: "required", params: { missingProperty: "failed" }, message: "must have required property '" + "failed" + "'" });
         }
-        for (const key3 of Object.keys(data10)) {
-          if (!(key3 === "pending" || key3 === "failed" || key3 === "oldestAt" || key3 === "oldestAgeSeconds")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/history", keyword: "additionalProperties", params: { additionalProperty: key3, allowed: ["pending", "failed", "oldestAt", "oldestAgeSeconds"] }, message: "must NOT have additional properties" });
+        for (const key5 of Object.keys(data18)) {
+          if (!(key5 === "pending" || key5 === "failed" || key5 === "oldestAt" || key5 === "oldestAgeSeconds")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/history", keyword: "additionalProperties", params: { additionalProperty: key5, allowed: ["pending", "failed", "oldestAt", "oldestAgeSeconds"] }, message: "must NOT have additional properties" });
           }
         }
-        if (data10.pending !== undefined && func3.call(data10, "pending")) {
-          let data11 = data10.pending;
-          if (!(typeof data11 == "number" && (!(data11 % 1) && !isNaN(data11)) && isFinite(data11))) {
+        if (data18.pending !== undefined && func3.call(data18, "pending")) {
+          let data19 = data18.pending;
+          if (!(typeof data19 == "number" && (!(data19 % 1) && !isNaN(data19)) && isFinite(data19))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/history/pending", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data11 == "number" && isFinite(data11)) {
-            if (data11 < 0 || isNaN(data11)) {
+          if (typeof data19 == "number" && isFinite(data19)) {
+            if (data19 < 0 || isNaN(data19)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/history/pending", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
         }
-        if (data10.failed !== undefined && func3.call(data10, "failed")) {
-          let data12 = data10.failed;
-          if (!(typeof data12 == "number" && (!(data12 % 1) && !isNaN(data12)) && isFinite(data12))) {
+        if (data18.failed !== undefined && func3.call(data18, "failed")) {
+          let data20 = data18.failed;
+          if (!(typeof data20 == "number" && (!(data20 % 1) && !isNaN(data20)) && isFinite(data20))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/history/failed", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data12 == "number" && isFinite(data12)) {
-            if (data12 < 0 || isNaN(data12)) {
+          if (typeof data20 == "number" && isFinite(data20)) {
+            if (data20 < 0 || isNaN(data20)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/history/failed", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
         }
-        if (data10.oldestAt !== undefined && func3.call(data10, "oldestAt")) {
-          let data13 = data10.oldestAt;
-          if (typeof data13 === "string") {
-            if (!formats4.validate(data13)) {
+        if (data18.oldestAt !== undefined && func3.call(data18, "oldestAt")) {
+          let data21 = data18.oldestAt;
+          if (typeof data21 === "string") {
+            if (!formats4.validate(data21)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/history/oldestAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/history/oldestAt", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data10.oldestAgeSeconds !== undefined && func3.call(data10, "oldestAgeSeconds")) {
-          let data14 = data10.oldestAgeSeconds;
-          if (typeof data14 == "number" && isFinite(data14)) {
-            if (data14 < 0 || isNaN(data14)) {
+        if (data18.oldestAgeSeconds !== undefined && func3.call(data18, "oldestAgeSeconds")) {
+          let data22 = data18.oldestAgeSeconds;
+          if (typeof data22 == "number" && isFinite(data22)) {
+            if (data22 < 0 || isNaN(data22)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/history/oldestAgeSeconds", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           } else {
@@ -9676,69 +9746,69 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.stream !== undefined && func3.call(data, "stream")) {
-      let data15 = data.stream;
-      if (data15 && typeof data15 == "object" && !Array.isArray(data15)) {
-        if (data15.entries === undefined || !func3.call(data15, "entries")) {
+      let data23 = data.stream;
+      if (data23 && typeof data23 == "object" && !Array.isArray(data23)) {
+        if (data23.entries === undefined || !func3.call(data23, "entries")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/stream", keyword: "required", params: { missingProperty: "entries" }, message: "must have required property '" + "entries" + "'" });
         }
-        if (data15.bytes === undefined || !func3.call(data15, "bytes")) {
+        if (data23.bytes === undefined || !func3.call(data23, "bytes")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/stream", keyword: "required", params: { missingProperty: "bytes" }, message: "must have required property '" + "bytes" + "'" });
         }
-        if (data15.limitBytes === undefined || !func3.call(data15, "limitBytes")) {
+        if (data23.limitBytes === undefined || !func3.call(data23, "limitBytes")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/stream", keyword: "required", params: { missingProperty: "limitBytes" }, message: "must have required property '" + "limitBytes" + "'" });
         }
-        for (const key4 of Object.keys(data15)) {
-          if (!(key4 === "entries" || key4 === "bytes" || key4 === "limitBytes" || key4 === "oldestAt" || key4 === "newestAt")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/stream", keyword: "additionalProperties", params: { additionalProperty: key4, allowed: ["entries", "bytes", "limitBytes", "oldestAt", "newestAt"] }, message: "must NOT have additional properties" });
+        for (const key6 of Object.keys(data23)) {
+          if (!(key6 === "entries" || key6 === "bytes" || key6 === "limitBytes" || key6 === "oldestAt" || key6 === "newestAt")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/stream", keyword: "additionalProperties", params: { additionalProperty: key6, allowed: ["entries", "bytes", "limitBytes", "oldestAt", "newestAt"] }, message: "must NOT have additional properties" });
           }
         }
-        if (data15.entries !== undefined && func3.call(data15, "entries")) {
-          let data16 = data15.entries;
-          if (!(typeof data16 == "number" && (!(data16 % 1) && !isNaN(data16)) && isFinite(data16))) {
+        if (data23.entries !== undefined && func3.call(data23, "entries")) {
+          let data24 = data23.entries;
+          if (!(typeof data24 == "number" && (!(data24 % 1) && !isNaN(data24)) && isFinite(data24))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/stream/entries", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data16 == "number" && isFinite(data16)) {
-            if (data16 < 0 || isNaN(data16)) {
+          if (typeof data24 == "number" && isFinite(data24)) {
+            if (data24 < 0 || isNaN(data24)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/stream/entries", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
         }
-        if (data15.bytes !== undefined && func3.call(data15, "bytes")) {
-          let data17 = data15.bytes;
-          if (!(typeof data17 == "number" && (!(data17 % 1) && !isNaN(data17)) && isFinite(data17))) {
+        if (data23.bytes !== undefined && func3.call(data23, "bytes")) {
+          let data25 = data23.bytes;
+          if (!(typeof data25 == "number" && (!(data25 % 1) && !isNaN(data25)) && isFinite(data25))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/stream/bytes", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data17 == "number" && isFinite(data17)) {
-            if (data17 < 0 || isNaN(data17)) {
+          if (typeof data25 == "number" && isFinite(data25)) {
+            if (data25 < 0 || isNaN(data25)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/stream/bytes", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
         }
-        if (data15.limitBytes !== undefined && func3.call(data15, "limitBytes")) {
-          let data18 = data15.limitBytes;
-          if (!(typeof data18 == "number" && (!(data18 % 1) && !isNaN(data18)) && isFinite(data18))) {
+        if (data23.limitBytes !== undefined && func3.call(data23, "limitBytes")) {
+          let data26 = data23.limitBytes;
+          if (!(typeof data26 == "number" && (!(data26 % 1) && !isNaN(data26)) && isFinite(data26))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/stream/limitBytes", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data18 == "number" && isFinite(data18)) {
-            if (data18 < 1 || isNaN(data18)) {
+          if (typeof data26 == "number" && isFinite(data26)) {
+            if (data26 < 1 || isNaN(data26)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/stream/limitBytes", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
             }
           }
         }
-        if (data15.oldestAt !== undefined && func3.call(data15, "oldestAt")) {
-          let data19 = data15.oldestAt;
-          if (typeof data19 === "string") {
-            if (!formats4.validate(data19)) {
+        if (data23.oldestAt !== undefined && func3.call(data23, "oldestAt")) {
+          let data27 = data23.oldestAt;
+          if (typeof data27 === "string") {
+            if (!formats4.validate(data27)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/stream/oldestAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/stream/oldestAt", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data15.newestAt !== undefined && func3.call(data15, "newestAt")) {
-          let data20 = data15.newestAt;
-          if (typeof data20 === "string") {
-            if (!formats4.validate(data20)) {
+        if (data23.newestAt !== undefined && func3.call(data23, "newestAt")) {
+          let data28 = data23.newestAt;
+          if (typeof data28 === "string") {
+            if (!formats4.validate(data28)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/stream/newestAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
             }
           } else {
@@ -9750,48 +9820,48 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.memory !== undefined && func3.call(data, "memory")) {
-      let data21 = data.memory;
-      if (data21 && typeof data21 == "object" && !Array.isArray(data21)) {
-        if (data21.usedBytes === undefined || !func3.call(data21, "usedBytes")) {
+      let data29 = data.memory;
+      if (data29 && typeof data29 == "object" && !Array.isArray(data29)) {
+        if (data29.usedBytes === undefined || !func3.call(data29, "usedBytes")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/memory", keyword: "required", params: { missingProperty: "usedBytes" }, message: "must have required property '" + "usedBytes" + "'" });
         }
-        if (data21.warnings === undefined || !func3.call(data21, "warnings")) {
+        if (data29.warnings === undefined || !func3.call(data29, "warnings")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/memory", keyword: "required", params: { missingProperty: "warnings" }, message: "must have required property '" + "warnings" + "'" });
         }
-        for (const key5 of Object.keys(data21)) {
-          if (!(key5 === "usedBytes" || key5 === "limitBytes" || key5 === "warnings")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/memory", keyword: "additionalProperties", params: { additionalProperty: key5, allowed: ["usedBytes", "limitBytes", "warnings"] }, message: "must NOT have additional properties" });
+        for (const key7 of Object.keys(data29)) {
+          if (!(key7 === "usedBytes" || key7 === "limitBytes" || key7 === "warnings")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/memory", keyword: "additionalProperties", params: { additionalProperty: key7, allowed: ["usedBytes", "limitBytes", "warnings"] }, message: "must NOT have additional properties" });
           }
         }
-        if (data21.usedBytes !== undefined && func3.call(data21, "usedBytes")) {
-          let data22 = data21.usedBytes;
-          if (!(typeof data22 == "number" && (!(data22 % 1) && !isNaN(data22)) && isFinite(data22))) {
+        if (data29.usedBytes !== undefined && func3.call(data29, "usedBytes")) {
+          let data30 = data29.usedBytes;
+          if (!(typeof data30 == "number" && (!(data30 % 1) && !isNaN(data30)) && isFinite(data30))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/memory/usedBytes", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data22 == "number" && isFinite(data22)) {
-            if (data22 < 0 || isNaN(data22)) {
+          if (typeof data30 == "number" && isFinite(data30)) {
+            if (data30 < 0 || isNaN(data30)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/memory/usedBytes", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
         }
-        if (data21.limitBytes !== undefined && func3.call(data21, "limitBytes")) {
-          let data23 = data21.limitBytes;
-          if (!(typeof data23 == "number" && (!(data23 % 1) && !isNaN(data23)) && isFinite(data23))) {
+        if (data29.limitBytes !== undefined && func3.call(data29, "limitBytes")) {
+          let data31 = data29.limitBytes;
+          if (!(typeof data31 == "number" && (!(data31 % 1) && !isNaN(data31)) && isFinite(data31))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/memory/limitBytes", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data23 == "number" && isFinite(data23)) {
-            if (data23 < 1 || isNaN(data23)) {
+          if (typeof data31 == "number" && isFinite(data31)) {
+            if (data31 < 1 || isNaN(data31)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/memory/limitBytes", keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
             }
           }
         }
-        if (data21.warnings !== undefined && func3.call(data21, "warnings")) {
-          let data24 = data21.warnings;
-          if (Array.isArray(data24)) {
-            const len0 = data24.length;
-            for (let i0 = 0;i0 < len0; i0++) {
-              if (typeof data24[i0] !== "string") {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/memory/warnings/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
+        if (data29.warnings !== undefined && func3.call(data29, "warnings")) {
+          let data32 = data29.warnings;
+          if (Array.isArray(data32)) {
+            const len1 = data32.length;
+            for (let i1 = 0;i1 < len1; i1++) {
+              if (typeof data32[i1] !== "string") {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/memory/warnings/" + i1, keyword: "type", params: { type: "string" }, message: "must be string" });
               }
             }
           } else {
@@ -9803,69 +9873,69 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.durability !== undefined && func3.call(data, "durability")) {
-      let data26 = data.durability;
-      if (data26 && typeof data26 == "object" && !Array.isArray(data26)) {
-        if (data26.evictionPolicy === undefined || !func3.call(data26, "evictionPolicy")) {
+      let data34 = data.durability;
+      if (data34 && typeof data34 == "object" && !Array.isArray(data34)) {
+        if (data34.evictionPolicy === undefined || !func3.call(data34, "evictionPolicy")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability", keyword: "required", params: { missingProperty: "evictionPolicy" }, message: "must have required property '" + "evictionPolicy" + "'" });
         }
-        if (data26.appendOnly === undefined || !func3.call(data26, "appendOnly")) {
+        if (data34.appendOnly === undefined || !func3.call(data34, "appendOnly")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability", keyword: "required", params: { missingProperty: "appendOnly" }, message: "must have required property '" + "appendOnly" + "'" });
         }
-        if (data26.warnings === undefined || !func3.call(data26, "warnings")) {
+        if (data34.warnings === undefined || !func3.call(data34, "warnings")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability", keyword: "required", params: { missingProperty: "warnings" }, message: "must have required property '" + "warnings" + "'" });
         }
-        for (const key6 of Object.keys(data26)) {
-          if (!(key6 === "evictionPolicy" || key6 === "appendOnly" || key6 === "fsync" || key6 === "replicas" || key6 === "warnings")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability", keyword: "additionalProperties", params: { additionalProperty: key6, allowed: ["evictionPolicy", "appendOnly", "fsync", "replicas", "warnings"] }, message: "must NOT have additional properties" });
+        for (const key8 of Object.keys(data34)) {
+          if (!(key8 === "evictionPolicy" || key8 === "appendOnly" || key8 === "fsync" || key8 === "replicas" || key8 === "warnings")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability", keyword: "additionalProperties", params: { additionalProperty: key8, allowed: ["evictionPolicy", "appendOnly", "fsync", "replicas", "warnings"] }, message: "must NOT have additional properties" });
           }
         }
-        if (data26.evictionPolicy !== undefined && func3.call(data26, "evictionPolicy")) {
-          if (typeof data26.evictionPolicy !== "string") {
+        if (data34.evictionPolicy !== undefined && func3.call(data34, "evictionPolicy")) {
+          if (typeof data34.evictionPolicy !== "string") {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability/evictionPolicy", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data26.appendOnly !== undefined && func3.call(data26, "appendOnly")) {
-          if (typeof data26.appendOnly !== "boolean") {
+        if (data34.appendOnly !== undefined && func3.call(data34, "appendOnly")) {
+          if (typeof data34.appendOnly !== "boolean") {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability/appendOnly", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
           }
         }
-        if (data26.fsync !== undefined && func3.call(data26, "fsync")) {
-          if (typeof data26.fsync !== "string") {
+        if (data34.fsync !== undefined && func3.call(data34, "fsync")) {
+          if (typeof data34.fsync !== "string") {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability/fsync", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data26.replicas !== undefined && func3.call(data26, "replicas")) {
-          let data30 = data26.replicas;
-          if (data30 && typeof data30 == "object" && !Array.isArray(data30)) {
-            if (data30.required === undefined || !func3.call(data30, "required")) {
+        if (data34.replicas !== undefined && func3.call(data34, "replicas")) {
+          let data38 = data34.replicas;
+          if (data38 && typeof data38 == "object" && !Array.isArray(data38)) {
+            if (data38.required === undefined || !func3.call(data38, "required")) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability/replicas", keyword: "required", params: { missingProperty: "required" }, message: "must have required property '" + "required" + "'" });
             }
-            if (data30.known === undefined || !func3.call(data30, "known")) {
+            if (data38.known === undefined || !func3.call(data38, "known")) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability/replicas", keyword: "required", params: { missingProperty: "known" }, message: "must have required property '" + "known" + "'" });
             }
-            for (const key7 of Object.keys(data30)) {
-              if (!(key7 === "required" || key7 === "known")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability/replicas", keyword: "additionalProperties", params: { additionalProperty: key7, allowed: ["required", "known"] }, message: "must NOT have additional properties" });
+            for (const key9 of Object.keys(data38)) {
+              if (!(key9 === "required" || key9 === "known")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability/replicas", keyword: "additionalProperties", params: { additionalProperty: key9, allowed: ["required", "known"] }, message: "must NOT have additional properties" });
               }
             }
-            if (data30.required !== undefined && func3.call(data30, "required")) {
-              let data31 = data30.required;
-              if (!(typeof data31 == "number" && (!(data31 % 1) && !isNaN(data31)) && isFinite(data31))) {
+            if (data38.required !== undefined && func3.call(data38, "required")) {
+              let data39 = data38.required;
+              if (!(typeof data39 == "number" && (!(data39 % 1) && !isNaN(data39)) && isFinite(data39))) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability/replicas/required", keyword: "type", params: { type: "integer" }, message: "must be integer" });
               }
-              if (typeof data31 == "number" && isFinite(data31)) {
-                if (data31 < 0 || isNaN(data31)) {
+              if (typeof data39 == "number" && isFinite(data39)) {
+                if (data39 < 0 || isNaN(data39)) {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability/replicas/required", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
                 }
               }
             }
-            if (data30.known !== undefined && func3.call(data30, "known")) {
-              let data32 = data30.known;
-              if (!(typeof data32 == "number" && (!(data32 % 1) && !isNaN(data32)) && isFinite(data32))) {
+            if (data38.known !== undefined && func3.call(data38, "known")) {
+              let data40 = data38.known;
+              if (!(typeof data40 == "number" && (!(data40 % 1) && !isNaN(data40)) && isFinite(data40))) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability/replicas/known", keyword: "type", params: { type: "integer" }, message: "must be integer" });
               }
-              if (typeof data32 == "number" && isFinite(data32)) {
-                if (data32 < 0 || isNaN(data32)) {
+              if (typeof data40 == "number" && isFinite(data40)) {
+                if (data40 < 0 || isNaN(data40)) {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability/replicas/known", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
                 }
               }
@@ -9874,13 +9944,13 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability/replicas", keyword: "type", params: { type: "object" }, message: "must be object" });
           }
         }
-        if (data26.warnings !== undefined && func3.call(data26, "warnings")) {
-          let data33 = data26.warnings;
-          if (Array.isArray(data33)) {
-            const len1 = data33.length;
-            for (let i1 = 0;i1 < len1; i1++) {
-              if (typeof data33[i1] !== "string") {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability/warnings/" + i1, keyword: "type", params: { type: "string" }, message: "must be string" });
+        if (data34.warnings !== undefined && func3.call(data34, "warnings")) {
+          let data41 = data34.warnings;
+          if (Array.isArray(data41)) {
+            const len2 = data41.length;
+            for (let i2 = 0;i2 < len2; i2++) {
+              if (typeof data41[i2] !== "string") {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/durability/warnings/" + i2, keyword: "type", params: { type: "string" }, message: "must be string" });
               }
             }
           } else {
@@ -9892,32 +9962,32 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.clock !== undefined && func3.call(data, "clock")) {
-      let data35 = data.clock;
-      if (data35 && typeof data35 == "object" && !Array.isArray(data35)) {
-        if (data35.offsetSeconds === undefined || !func3.call(data35, "offsetSeconds")) {
+      let data43 = data.clock;
+      if (data43 && typeof data43 == "object" && !Array.isArray(data43)) {
+        if (data43.offsetSeconds === undefined || !func3.call(data43, "offsetSeconds")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/clock", keyword: "required", params: { missingProperty: "offsetSeconds" }, message: "must have required property '" + "offsetSeconds" + "'" });
         }
-        if (data35.warnings === undefined || !func3.call(data35, "warnings")) {
+        if (data43.warnings === undefined || !func3.call(data43, "warnings")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/clock", keyword: "required", params: { missingProperty: "warnings" }, message: "must have required property '" + "warnings" + "'" });
         }
-        for (const key8 of Object.keys(data35)) {
-          if (!(key8 === "offsetSeconds" || key8 === "warnings")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/clock", keyword: "additionalProperties", params: { additionalProperty: key8, allowed: ["offsetSeconds", "warnings"] }, message: "must NOT have additional properties" });
+        for (const key10 of Object.keys(data43)) {
+          if (!(key10 === "offsetSeconds" || key10 === "warnings")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/clock", keyword: "additionalProperties", params: { additionalProperty: key10, allowed: ["offsetSeconds", "warnings"] }, message: "must NOT have additional properties" });
           }
         }
-        if (data35.offsetSeconds !== undefined && func3.call(data35, "offsetSeconds")) {
-          let data36 = data35.offsetSeconds;
-          if (!(typeof data36 == "number" && isFinite(data36))) {
+        if (data43.offsetSeconds !== undefined && func3.call(data43, "offsetSeconds")) {
+          let data44 = data43.offsetSeconds;
+          if (!(typeof data44 == "number" && isFinite(data44))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/clock/offsetSeconds", keyword: "type", params: { type: "number" }, message: "must be number" });
           }
         }
-        if (data35.warnings !== undefined && func3.call(data35, "warnings")) {
-          let data37 = data35.warnings;
-          if (Array.isArray(data37)) {
-            const len2 = data37.length;
-            for (let i2 = 0;i2 < len2; i2++) {
-              if (typeof data37[i2] !== "string") {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/clock/warnings/" + i2, keyword: "type", params: { type: "string" }, message: "must be string" });
+        if (data43.warnings !== undefined && func3.call(data43, "warnings")) {
+          let data45 = data43.warnings;
+          if (Array.isArray(data45)) {
+            const len3 = data45.length;
+            for (let i3 = 0;i3 < len3; i3++) {
+              if (typeof data45[i3] !== "string") {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/clock/warnings/" + i3, keyword: "type", params: { type: "string" }, message: "must be string" });
               }
             }
           } else {
@@ -9929,23 +9999,23 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.settings !== undefined && func3.call(data, "settings")) {
-      let data39 = data.settings;
-      if (data39 && typeof data39 == "object" && !Array.isArray(data39)) {
-        if (data39.warnings === undefined || !func3.call(data39, "warnings")) {
+      let data47 = data.settings;
+      if (data47 && typeof data47 == "object" && !Array.isArray(data47)) {
+        if (data47.warnings === undefined || !func3.call(data47, "warnings")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/settings", keyword: "required", params: { missingProperty: "warnings" }, message: "must have required property '" + "warnings" + "'" });
         }
-        for (const key9 of Object.keys(data39)) {
-          if (!(key9 === "warnings")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/settings", keyword: "additionalProperties", params: { additionalProperty: key9, allowed: ["warnings"] }, message: "must NOT have additional properties" });
+        for (const key11 of Object.keys(data47)) {
+          if (!(key11 === "warnings")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/settings", keyword: "additionalProperties", params: { additionalProperty: key11, allowed: ["warnings"] }, message: "must NOT have additional properties" });
           }
         }
-        if (data39.warnings !== undefined && func3.call(data39, "warnings")) {
-          let data40 = data39.warnings;
-          if (Array.isArray(data40)) {
-            const len3 = data40.length;
-            for (let i3 = 0;i3 < len3; i3++) {
-              if (typeof data40[i3] !== "string") {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/settings/warnings/" + i3, keyword: "type", params: { type: "string" }, message: "must be string" });
+        if (data47.warnings !== undefined && func3.call(data47, "warnings")) {
+          let data48 = data47.warnings;
+          if (Array.isArray(data48)) {
+            const len4 = data48.length;
+            for (let i4 = 0;i4 < len4; i4++) {
+              if (typeof data48[i4] !== "string") {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/settings/warnings/" + i4, keyword: "type", params: { type: "string" }, message: "must be string" });
               }
             }
           } else {
@@ -9957,76 +10027,76 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.rebuild !== undefined && func3.call(data, "rebuild")) {
-      let data42 = data.rebuild;
-      if (data42 && typeof data42 == "object" && !Array.isArray(data42)) {
-        if (data42.rebuildId === undefined || !func3.call(data42, "rebuildId")) {
+      let data50 = data.rebuild;
+      if (data50 && typeof data50 == "object" && !Array.isArray(data50)) {
+        if (data50.rebuildId === undefined || !func3.call(data50, "rebuildId")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild", keyword: "required", params: { missingProperty: "rebuildId" }, message: "must have required property '" + "rebuildId" + "'" });
         }
-        if (data42.state === undefined || !func3.call(data42, "state")) {
+        if (data50.state === undefined || !func3.call(data50, "state")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild", keyword: "required", params: { missingProperty: "state" }, message: "must have required property '" + "state" + "'" });
         }
-        if (data42.plans === undefined || !func3.call(data42, "plans")) {
+        if (data50.plans === undefined || !func3.call(data50, "plans")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild", keyword: "required", params: { missingProperty: "plans" }, message: "must have required property '" + "plans" + "'" });
         }
-        if (data42.rejected === undefined || !func3.call(data42, "rejected")) {
+        if (data50.rejected === undefined || !func3.call(data50, "rejected")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild", keyword: "required", params: { missingProperty: "rejected" }, message: "must have required property '" + "rejected" + "'" });
         }
-        for (const key10 of Object.keys(data42)) {
-          if (!(key10 === "rebuildId" || key10 === "state" || key10 === "plans" || key10 === "rejected")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild", keyword: "additionalProperties", params: { additionalProperty: key10, allowed: ["rebuildId", "state", "plans", "rejected"] }, message: "must NOT have additional properties" });
+        for (const key12 of Object.keys(data50)) {
+          if (!(key12 === "rebuildId" || key12 === "state" || key12 === "plans" || key12 === "rejected")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild", keyword: "additionalProperties", params: { additionalProperty: key12, allowed: ["rebuildId", "state", "plans", "rejected"] }, message: "must NOT have additional properties" });
           }
         }
-        if (data42.rebuildId !== undefined && func3.call(data42, "rebuildId")) {
-          let data43 = data42.rebuildId;
-          if (typeof data43 === "string") {
-            if (!pattern190.test(data43)) {
+        if (data50.rebuildId !== undefined && func3.call(data50, "rebuildId")) {
+          let data51 = data50.rebuildId;
+          if (typeof data51 === "string") {
+            if (!pattern190.test(data51)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/rebuildId", keyword: "pattern", params: { pattern: "^[0-9]{1,16}$" }, message: 'must match pattern "' + "^[0-9]{1,16}$" + '"' });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/rebuildId", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data42.state !== undefined && func3.call(data42, "state")) {
-          let data44 = data42.state;
-          if (typeof data44 !== "string") {
+        if (data50.state !== undefined && func3.call(data50, "state")) {
+          let data52 = data50.state;
+          if (typeof data52 !== "string") {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/state", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
-          if (!(data44 === "wanted" || data44 === "filling" || data44 === "auditing" || data44 === "swapping" || data44 === "abandoning" || data44 === "ended")) {
+          if (!(data52 === "wanted" || data52 === "filling" || data52 === "auditing" || data52 === "swapping" || data52 === "abandoning" || data52 === "ended")) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/state", keyword: "enum", params: { allowedValues: schema745.enum }, message: "must be equal to one of the allowed values" });
           }
         }
-        if (data42.plans !== undefined && func3.call(data42, "plans")) {
-          let data45 = data42.plans;
-          if (data45 && typeof data45 == "object" && !Array.isArray(data45)) {
-            if (data45.total === undefined || !func3.call(data45, "total")) {
+        if (data50.plans !== undefined && func3.call(data50, "plans")) {
+          let data53 = data50.plans;
+          if (data53 && typeof data53 == "object" && !Array.isArray(data53)) {
+            if (data53.total === undefined || !func3.call(data53, "total")) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/plans", keyword: "required", params: { missingProperty: "total" }, message: "must have required property '" + "total" + "'" });
             }
-            if (data45.left === undefined || !func3.call(data45, "left")) {
+            if (data53.left === undefined || !func3.call(data53, "left")) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/plans", keyword: "required", params: { missingProperty: "left" }, message: "must have required property '" + "left" + "'" });
             }
-            for (const key11 of Object.keys(data45)) {
-              if (!(key11 === "total" || key11 === "left")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/plans", keyword: "additionalProperties", params: { additionalProperty: key11, allowed: ["total", "left"] }, message: "must NOT have additional properties" });
+            for (const key13 of Object.keys(data53)) {
+              if (!(key13 === "total" || key13 === "left")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/plans", keyword: "additionalProperties", params: { additionalProperty: key13, allowed: ["total", "left"] }, message: "must NOT have additional properties" });
               }
             }
-            if (data45.total !== undefined && func3.call(data45, "total")) {
-              let data46 = data45.total;
-              if (!(typeof data46 == "number" && (!(data46 % 1) && !isNaN(data46)) && isFinite(data46))) {
+            if (data53.total !== undefined && func3.call(data53, "total")) {
+              let data54 = data53.total;
+              if (!(typeof data54 == "number" && (!(data54 % 1) && !isNaN(data54)) && isFinite(data54))) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/plans/total", keyword: "type", params: { type: "integer" }, message: "must be integer" });
               }
-              if (typeof data46 == "number" && isFinite(data46)) {
-                if (data46 < 0 || isNaN(data46)) {
+              if (typeof data54 == "number" && isFinite(data54)) {
+                if (data54 < 0 || isNaN(data54)) {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/plans/total", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
                 }
               }
             }
-            if (data45.left !== undefined && func3.call(data45, "left")) {
-              let data47 = data45.left;
-              if (!(typeof data47 == "number" && (!(data47 % 1) && !isNaN(data47)) && isFinite(data47))) {
+            if (data53.left !== undefined && func3.call(data53, "left")) {
+              let data55 = data53.left;
+              if (!(typeof data55 == "number" && (!(data55 % 1) && !isNaN(data55)) && isFinite(data55))) {
                 errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/plans/left", keyword: "type", params: { type: "integer" }, message: "must be integer" });
               }
-              if (typeof data47 == "number" && isFinite(data47)) {
-                if (data47 < 0 || isNaN(data47)) {
+              if (typeof data55 == "number" && isFinite(data55)) {
+                if (data55 < 0 || isNaN(data55)) {
                   errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/plans/left", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
                 }
               }
@@ -10035,13 +10105,13 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/plans", keyword: "type", params: { type: "object" }, message: "must be object" });
           }
         }
-        if (data42.rejected !== undefined && func3.call(data42, "rejected")) {
-          let data48 = data42.rejected;
-          if (!(typeof data48 == "number" && (!(data48 % 1) && !isNaN(data48)) && isFinite(data48))) {
+        if (data50.rejected !== undefined && func3.call(data50, "rejected")) {
+          let data56 = data50.rejected;
+          if (!(typeof data56 == "number" && (!(data56 % 1) && !isNaN(data56)) && isFinite(data56))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/rejected", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data48 == "number" && isFinite(data48)) {
-            if (data48 < 0 || isNaN(data48)) {
+          if (typeof data56 == "number" && isFinite(data56)) {
+            if (data56 < 0 || isNaN(data56)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/rebuild/rejected", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
@@ -10051,38 +10121,38 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.relay !== undefined && func3.call(data, "relay")) {
-      let data49 = data.relay;
-      if (data49 && typeof data49 == "object" && !Array.isArray(data49)) {
-        for (const key12 of Object.keys(data49)) {
-          if (!(key12 === "waiting" || key12 === "oldestAt" || key12 === "oldestAgeSeconds")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/relay", keyword: "additionalProperties", params: { additionalProperty: key12, allowed: ["waiting", "oldestAt", "oldestAgeSeconds"] }, message: "must NOT have additional properties" });
+      let data57 = data.relay;
+      if (data57 && typeof data57 == "object" && !Array.isArray(data57)) {
+        for (const key14 of Object.keys(data57)) {
+          if (!(key14 === "waiting" || key14 === "oldestAt" || key14 === "oldestAgeSeconds")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/relay", keyword: "additionalProperties", params: { additionalProperty: key14, allowed: ["waiting", "oldestAt", "oldestAgeSeconds"] }, message: "must NOT have additional properties" });
           }
         }
-        if (data49.waiting !== undefined && func3.call(data49, "waiting")) {
-          let data50 = data49.waiting;
-          if (!(typeof data50 == "number" && (!(data50 % 1) && !isNaN(data50)) && isFinite(data50))) {
+        if (data57.waiting !== undefined && func3.call(data57, "waiting")) {
+          let data58 = data57.waiting;
+          if (!(typeof data58 == "number" && (!(data58 % 1) && !isNaN(data58)) && isFinite(data58))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/relay/waiting", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data50 == "number" && isFinite(data50)) {
-            if (data50 < 0 || isNaN(data50)) {
+          if (typeof data58 == "number" && isFinite(data58)) {
+            if (data58 < 0 || isNaN(data58)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/relay/waiting", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
         }
-        if (data49.oldestAt !== undefined && func3.call(data49, "oldestAt")) {
-          let data51 = data49.oldestAt;
-          if (typeof data51 === "string") {
-            if (!formats4.validate(data51)) {
+        if (data57.oldestAt !== undefined && func3.call(data57, "oldestAt")) {
+          let data59 = data57.oldestAt;
+          if (typeof data59 === "string") {
+            if (!formats4.validate(data59)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/relay/oldestAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/relay/oldestAt", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data49.oldestAgeSeconds !== undefined && func3.call(data49, "oldestAgeSeconds")) {
-          let data52 = data49.oldestAgeSeconds;
-          if (typeof data52 == "number" && isFinite(data52)) {
-            if (data52 < 0 || isNaN(data52)) {
+        if (data57.oldestAgeSeconds !== undefined && func3.call(data57, "oldestAgeSeconds")) {
+          let data60 = data57.oldestAgeSeconds;
+          if (typeof data60 == "number" && isFinite(data60)) {
+            if (data60 < 0 || isNaN(data60)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/relay/oldestAgeSeconds", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           } else {
@@ -10094,81 +10164,81 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.broker !== undefined && func3.call(data, "broker")) {
-      let data53 = data.broker;
-      if (data53 && typeof data53 == "object" && !Array.isArray(data53)) {
-        if (data53.observedAt === undefined || !func3.call(data53, "observedAt")) {
+      let data61 = data.broker;
+      if (data61 && typeof data61 == "object" && !Array.isArray(data61)) {
+        if (data61.observedAt === undefined || !func3.call(data61, "observedAt")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker", keyword: "required", params: { missingProperty: "observedAt" }, message: "must have required property '" + "observedAt" + "'" });
         }
-        if (data53.queues === undefined || !func3.call(data53, "queues")) {
+        if (data61.queues === undefined || !func3.call(data61, "queues")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker", keyword: "required", params: { missingProperty: "queues" }, message: "must have required property '" + "queues" + "'" });
         }
-        if (data53.deadLetters === undefined || !func3.call(data53, "deadLetters")) {
+        if (data61.deadLetters === undefined || !func3.call(data61, "deadLetters")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker", keyword: "required", params: { missingProperty: "deadLetters" }, message: "must have required property '" + "deadLetters" + "'" });
         }
-        for (const key13 of Object.keys(data53)) {
-          if (!(key13 === "observedAt" || key13 === "queues" || key13 === "deadLetters")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker", keyword: "additionalProperties", params: { additionalProperty: key13, allowed: ["observedAt", "queues", "deadLetters"] }, message: "must NOT have additional properties" });
+        for (const key15 of Object.keys(data61)) {
+          if (!(key15 === "observedAt" || key15 === "queues" || key15 === "deadLetters")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker", keyword: "additionalProperties", params: { additionalProperty: key15, allowed: ["observedAt", "queues", "deadLetters"] }, message: "must NOT have additional properties" });
           }
         }
-        if (data53.observedAt !== undefined && func3.call(data53, "observedAt")) {
-          let data54 = data53.observedAt;
-          if (typeof data54 === "string") {
-            if (!formats4.validate(data54)) {
+        if (data61.observedAt !== undefined && func3.call(data61, "observedAt")) {
+          let data62 = data61.observedAt;
+          if (typeof data62 === "string") {
+            if (!formats4.validate(data62)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/observedAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/observedAt", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data53.queues !== undefined && func3.call(data53, "queues")) {
-          let data55 = data53.queues;
-          if (Array.isArray(data55)) {
-            const len4 = data55.length;
-            for (let i4 = 0;i4 < len4; i4++) {
-              let data56 = data55[i4];
-              if (data56 && typeof data56 == "object" && !Array.isArray(data56)) {
-                if (data56.name === undefined || !func3.call(data56, "name")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/queues/" + i4, keyword: "required", params: { missingProperty: "name" }, message: "must have required property '" + "name" + "'" });
+        if (data61.queues !== undefined && func3.call(data61, "queues")) {
+          let data63 = data61.queues;
+          if (Array.isArray(data63)) {
+            const len5 = data63.length;
+            for (let i5 = 0;i5 < len5; i5++) {
+              let data64 = data63[i5];
+              if (data64 && typeof data64 == "object" && !Array.isArray(data64)) {
+                if (data64.name === undefined || !func3.call(data64, "name")) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/queues/" + i5, keyword: "required", params: { missingProperty: "name" }, message: "must have required property '" + "name" + "'" });
                 }
-                if (data56.messages === undefined || !func3.call(data56, "messages")) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/queues/" + i4, keyword: "required", params: { missingProperty: "messages" }, message: "must have required property '" + "messages" + "'" });
+                if (data64.messages === undefined || !func3.call(data64, "messages")) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/queues/" + i5, keyword: "required", params: { missingProperty: "messages" }, message: "must have required property '" + "messages" + "'" });
                 }
-                for (const key14 of Object.keys(data56)) {
-                  if (!(key14 === "name" || key14 === "messages")) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/queues/" + i4, keyword: "additionalProperties", params: { additionalProperty: key14, allowed: ["name", "messages"] }, message: "must NOT have additional properties" });
+                for (const key16 of Object.keys(data64)) {
+                  if (!(key16 === "name" || key16 === "messages")) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/queues/" + i5, keyword: "additionalProperties", params: { additionalProperty: key16, allowed: ["name", "messages"] }, message: "must NOT have additional properties" });
                   }
                 }
-                if (data56.name !== undefined && func3.call(data56, "name")) {
-                  if (typeof data56.name !== "string") {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/queues/" + i4 + "/name", keyword: "type", params: { type: "string" }, message: "must be string" });
+                if (data64.name !== undefined && func3.call(data64, "name")) {
+                  if (typeof data64.name !== "string") {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/queues/" + i5 + "/name", keyword: "type", params: { type: "string" }, message: "must be string" });
                   }
                 }
-                if (data56.messages !== undefined && func3.call(data56, "messages")) {
-                  let data58 = data56.messages;
-                  if (!(typeof data58 == "number" && (!(data58 % 1) && !isNaN(data58)) && isFinite(data58))) {
-                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/queues/" + i4 + "/messages", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+                if (data64.messages !== undefined && func3.call(data64, "messages")) {
+                  let data66 = data64.messages;
+                  if (!(typeof data66 == "number" && (!(data66 % 1) && !isNaN(data66)) && isFinite(data66))) {
+                    errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/queues/" + i5 + "/messages", keyword: "type", params: { type: "integer" }, message: "must be integer" });
                   }
-                  if (typeof data58 == "number" && isFinite(data58)) {
-                    if (data58 < 0 || isNaN(data58)) {
-                      errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/queues/" + i4 + "/messages", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+                  if (typeof data66 == "number" && isFinite(data66)) {
+                    if (data66 < 0 || isNaN(data66)) {
+                      errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/queues/" + i5 + "/messages", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
                     }
                   }
                 }
               } else {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/queues/" + i4, keyword: "type", params: { type: "object" }, message: "must be object" });
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/queues/" + i5, keyword: "type", params: { type: "object" }, message: "must be object" });
               }
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/queues", keyword: "type", params: { type: "array" }, message: "must be array" });
           }
         }
-        if (data53.deadLetters !== undefined && func3.call(data53, "deadLetters")) {
-          let data59 = data53.deadLetters;
-          if (!(typeof data59 == "number" && (!(data59 % 1) && !isNaN(data59)) && isFinite(data59))) {
+        if (data61.deadLetters !== undefined && func3.call(data61, "deadLetters")) {
+          let data67 = data61.deadLetters;
+          if (!(typeof data67 == "number" && (!(data67 % 1) && !isNaN(data67)) && isFinite(data67))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/deadLetters", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data59 == "number" && isFinite(data59)) {
-            if (data59 < 0 || isNaN(data59)) {
+          if (typeof data67 == "number" && isFinite(data67)) {
+            if (data67 < 0 || isNaN(data67)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/broker/deadLetters", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
@@ -10178,51 +10248,51 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.deadLetters !== undefined && func3.call(data, "deadLetters")) {
-      let data60 = data.deadLetters;
-      if (data60 && typeof data60 == "object" && !Array.isArray(data60)) {
-        if (data60.stored === undefined || !func3.call(data60, "stored")) {
+      let data68 = data.deadLetters;
+      if (data68 && typeof data68 == "object" && !Array.isArray(data68)) {
+        if (data68.stored === undefined || !func3.call(data68, "stored")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetters", keyword: "required", params: { missingProperty: "stored" }, message: "must have required property '" + "stored" + "'" });
         }
-        if (data60.bytes === undefined || !func3.call(data60, "bytes")) {
+        if (data68.bytes === undefined || !func3.call(data68, "bytes")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetters", keyword: "required", params: { missingProperty: "bytes" }, message: "must have required property '" + "bytes" + "'" });
         }
-        if (data60.redriving === undefined || !func3.call(data60, "redriving")) {
+        if (data68.redriving === undefined || !func3.call(data68, "redriving")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetters", keyword: "required", params: { missingProperty: "redriving" }, message: "must have required property '" + "redriving" + "'" });
         }
-        for (const key15 of Object.keys(data60)) {
-          if (!(key15 === "stored" || key15 === "bytes" || key15 === "redriving")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetters", keyword: "additionalProperties", params: { additionalProperty: key15, allowed: ["stored", "bytes", "redriving"] }, message: "must NOT have additional properties" });
+        for (const key17 of Object.keys(data68)) {
+          if (!(key17 === "stored" || key17 === "bytes" || key17 === "redriving")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetters", keyword: "additionalProperties", params: { additionalProperty: key17, allowed: ["stored", "bytes", "redriving"] }, message: "must NOT have additional properties" });
           }
         }
-        if (data60.stored !== undefined && func3.call(data60, "stored")) {
-          let data61 = data60.stored;
-          if (!(typeof data61 == "number" && (!(data61 % 1) && !isNaN(data61)) && isFinite(data61))) {
+        if (data68.stored !== undefined && func3.call(data68, "stored")) {
+          let data69 = data68.stored;
+          if (!(typeof data69 == "number" && (!(data69 % 1) && !isNaN(data69)) && isFinite(data69))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetters/stored", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data61 == "number" && isFinite(data61)) {
-            if (data61 < 0 || isNaN(data61)) {
+          if (typeof data69 == "number" && isFinite(data69)) {
+            if (data69 < 0 || isNaN(data69)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetters/stored", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
         }
-        if (data60.bytes !== undefined && func3.call(data60, "bytes")) {
-          let data62 = data60.bytes;
-          if (!(typeof data62 == "number" && (!(data62 % 1) && !isNaN(data62)) && isFinite(data62))) {
+        if (data68.bytes !== undefined && func3.call(data68, "bytes")) {
+          let data70 = data68.bytes;
+          if (!(typeof data70 == "number" && (!(data70 % 1) && !isNaN(data70)) && isFinite(data70))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetters/bytes", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data62 == "number" && isFinite(data62)) {
-            if (data62 < 0 || isNaN(data62)) {
+          if (typeof data70 == "number" && isFinite(data70)) {
+            if (data70 < 0 || isNaN(data70)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetters/bytes", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
         }
-        if (data60.redriving !== undefined && func3.call(data60, "redriving")) {
-          let data63 = data60.redriving;
-          if (!(typeof data63 == "number" && (!(data63 % 1) && !isNaN(data63)) && isFinite(data63))) {
+        if (data68.redriving !== undefined && func3.call(data68, "redriving")) {
+          let data71 = data68.redriving;
+          if (!(typeof data71 == "number" && (!(data71 % 1) && !isNaN(data71)) && isFinite(data71))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetters/redriving", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data63 == "number" && isFinite(data63)) {
-            if (data63 < 0 || isNaN(data63)) {
+          if (typeof data71 == "number" && isFinite(data71)) {
+            if (data71 < 0 || isNaN(data71)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/deadLetters/redriving", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
@@ -10232,69 +10302,69 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.pauses !== undefined && func3.call(data, "pauses")) {
-      let data64 = data.pauses;
-      if (Array.isArray(data64)) {
-        const len5 = data64.length;
-        for (let i5 = 0;i5 < len5; i5++) {
-          let data65 = data64[i5];
-          if (data65 && typeof data65 == "object" && !Array.isArray(data65)) {
-            if (data65.process === undefined || !func3.call(data65, "process")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i5, keyword: "required", params: { missingProperty: "process" }, message: "must have required property '" + "process" + "'" });
+      let data72 = data.pauses;
+      if (Array.isArray(data72)) {
+        const len6 = data72.length;
+        for (let i6 = 0;i6 < len6; i6++) {
+          let data73 = data72[i6];
+          if (data73 && typeof data73 == "object" && !Array.isArray(data73)) {
+            if (data73.process === undefined || !func3.call(data73, "process")) {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i6, keyword: "required", params: { missingProperty: "process" }, message: "must have required property '" + "process" + "'" });
             }
-            if (data65.part === undefined || !func3.call(data65, "part")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i5, keyword: "required", params: { missingProperty: "part" }, message: "must have required property '" + "part" + "'" });
+            if (data73.part === undefined || !func3.call(data73, "part")) {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i6, keyword: "required", params: { missingProperty: "part" }, message: "must have required property '" + "part" + "'" });
             }
-            if (data65.reason === undefined || !func3.call(data65, "reason")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i5, keyword: "required", params: { missingProperty: "reason" }, message: "must have required property '" + "reason" + "'" });
+            if (data73.reason === undefined || !func3.call(data73, "reason")) {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i6, keyword: "required", params: { missingProperty: "reason" }, message: "must have required property '" + "reason" + "'" });
             }
-            if (data65.since === undefined || !func3.call(data65, "since")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i5, keyword: "required", params: { missingProperty: "since" }, message: "must have required property '" + "since" + "'" });
+            if (data73.since === undefined || !func3.call(data73, "since")) {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i6, keyword: "required", params: { missingProperty: "since" }, message: "must have required property '" + "since" + "'" });
             }
-            if (data65.seenAt === undefined || !func3.call(data65, "seenAt")) {
-              errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i5, keyword: "required", params: { missingProperty: "seenAt" }, message: "must have required property '" + "seenAt" + "'" });
+            if (data73.seenAt === undefined || !func3.call(data73, "seenAt")) {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i6, keyword: "required", params: { missingProperty: "seenAt" }, message: "must have required property '" + "seenAt" + "'" });
             }
-            for (const key16 of Object.keys(data65)) {
-              if (!(key16 === "process" || key16 === "part" || key16 === "reason" || key16 === "since" || key16 === "seenAt")) {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i5, keyword: "additionalProperties", params: { additionalProperty: key16, allowed: ["process", "part", "reason", "since", "seenAt"] }, message: "must NOT have additional properties" });
+            for (const key18 of Object.keys(data73)) {
+              if (!(key18 === "process" || key18 === "part" || key18 === "reason" || key18 === "since" || key18 === "seenAt")) {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i6, keyword: "additionalProperties", params: { additionalProperty: key18, allowed: ["process", "part", "reason", "since", "seenAt"] }, message: "must NOT have additional properties" });
               }
             }
-            if (data65.process !== undefined && func3.call(data65, "process")) {
-              if (typeof data65.process !== "string") {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i5 + "/process", keyword: "type", params: { type: "string" }, message: "must be string" });
+            if (data73.process !== undefined && func3.call(data73, "process")) {
+              if (typeof data73.process !== "string") {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i6 + "/process", keyword: "type", params: { type: "string" }, message: "must be string" });
               }
             }
-            if (data65.part !== undefined && func3.call(data65, "part")) {
-              if (typeof data65.part !== "string") {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i5 + "/part", keyword: "type", params: { type: "string" }, message: "must be string" });
+            if (data73.part !== undefined && func3.call(data73, "part")) {
+              if (typeof data73.part !== "string") {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i6 + "/part", keyword: "type", params: { type: "string" }, message: "must be string" });
               }
             }
-            if (data65.reason !== undefined && func3.call(data65, "reason")) {
-              if (typeof data65.reason !== "string") {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i5 + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
+            if (data73.reason !== undefined && func3.call(data73, "reason")) {
+              if (typeof data73.reason !== "string") {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i6 + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
               }
             }
-            if (data65.since !== undefined && func3.call(data65, "since")) {
-              let data69 = data65.since;
-              if (typeof data69 === "string") {
-                if (!formats4.validate(data69)) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i5 + "/since", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
+            if (data73.since !== undefined && func3.call(data73, "since")) {
+              let data77 = data73.since;
+              if (typeof data77 === "string") {
+                if (!formats4.validate(data77)) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i6 + "/since", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
                 }
               } else {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i5 + "/since", keyword: "type", params: { type: "string" }, message: "must be string" });
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i6 + "/since", keyword: "type", params: { type: "string" }, message: "must be string" });
               }
             }
-            if (data65.seenAt !== undefined && func3.call(data65, "seenAt")) {
-              let data70 = data65.seenAt;
-              if (typeof data70 === "string") {
-                if (!formats4.validate(data70)) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i5 + "/seenAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
+            if (data73.seenAt !== undefined && func3.call(data73, "seenAt")) {
+              let data78 = data73.seenAt;
+              if (typeof data78 === "string") {
+                if (!formats4.validate(data78)) {
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i6 + "/seenAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
                 }
               } else {
-                errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i5 + "/seenAt", keyword: "type", params: { type: "string" }, message: "must be string" });
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i6 + "/seenAt", keyword: "type", params: { type: "string" }, message: "must be string" });
               }
             }
           } else {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i5, keyword: "type", params: { type: "object" }, message: "must be object" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/pauses/" + i6, keyword: "type", params: { type: "object" }, message: "must be object" });
           }
         }
       } else {
@@ -10302,33 +10372,33 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.historyLost !== undefined && func3.call(data, "historyLost")) {
-      let data71 = data.historyLost;
-      if (data71 && typeof data71 == "object" && !Array.isArray(data71)) {
-        if (data71.foundAt === undefined || !func3.call(data71, "foundAt")) {
+      let data79 = data.historyLost;
+      if (data79 && typeof data79 == "object" && !Array.isArray(data79)) {
+        if (data79.foundAt === undefined || !func3.call(data79, "foundAt")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/historyLost", keyword: "required", params: { missingProperty: "foundAt" }, message: "must have required property '" + "foundAt" + "'" });
         }
-        if (data71.before === undefined || !func3.call(data71, "before")) {
+        if (data79.before === undefined || !func3.call(data79, "before")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/historyLost", keyword: "required", params: { missingProperty: "before" }, message: "must have required property '" + "before" + "'" });
         }
-        for (const key17 of Object.keys(data71)) {
-          if (!(key17 === "foundAt" || key17 === "before")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/historyLost", keyword: "additionalProperties", params: { additionalProperty: key17, allowed: ["foundAt", "before"] }, message: "must NOT have additional properties" });
+        for (const key19 of Object.keys(data79)) {
+          if (!(key19 === "foundAt" || key19 === "before")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/historyLost", keyword: "additionalProperties", params: { additionalProperty: key19, allowed: ["foundAt", "before"] }, message: "must NOT have additional properties" });
           }
         }
-        if (data71.foundAt !== undefined && func3.call(data71, "foundAt")) {
-          let data72 = data71.foundAt;
-          if (typeof data72 === "string") {
-            if (!formats4.validate(data72)) {
+        if (data79.foundAt !== undefined && func3.call(data79, "foundAt")) {
+          let data80 = data79.foundAt;
+          if (typeof data80 === "string") {
+            if (!formats4.validate(data80)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/historyLost/foundAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/historyLost/foundAt", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data71.before !== undefined && func3.call(data71, "before")) {
-          let data73 = data71.before;
-          if (typeof data73 === "string") {
-            if (!formats4.validate(data73)) {
+        if (data79.before !== undefined && func3.call(data79, "before")) {
+          let data81 = data79.before;
+          if (typeof data81 === "string") {
+            if (!formats4.validate(data81)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/historyLost/before", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
             }
           } else {
@@ -10340,92 +10410,92 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.drift !== undefined && func3.call(data, "drift")) {
-      let data74 = data.drift;
-      if (data74 && typeof data74 == "object" && !Array.isArray(data74)) {
-        if (data74.observedAt === undefined || !func3.call(data74, "observedAt")) {
+      let data82 = data.drift;
+      if (data82 && typeof data82 == "object" && !Array.isArray(data82)) {
+        if (data82.observedAt === undefined || !func3.call(data82, "observedAt")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift", keyword: "required", params: { missingProperty: "observedAt" }, message: "must have required property '" + "observedAt" + "'" });
         }
-        if (data74.buckets === undefined || !func3.call(data74, "buckets")) {
+        if (data82.buckets === undefined || !func3.call(data82, "buckets")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift", keyword: "required", params: { missingProperty: "buckets" }, message: "must have required property '" + "buckets" + "'" });
         }
-        if (data74.plans === undefined || !func3.call(data74, "plans")) {
+        if (data82.plans === undefined || !func3.call(data82, "plans")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift", keyword: "required", params: { missingProperty: "plans" }, message: "must have required property '" + "plans" + "'" });
         }
-        if (data74.documents === undefined || !func3.call(data74, "documents")) {
+        if (data82.documents === undefined || !func3.call(data82, "documents")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift", keyword: "required", params: { missingProperty: "documents" }, message: "must have required property '" + "documents" + "'" });
         }
-        if (data74.behind === undefined || !func3.call(data74, "behind")) {
+        if (data82.behind === undefined || !func3.call(data82, "behind")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift", keyword: "required", params: { missingProperty: "behind" }, message: "must have required property '" + "behind" + "'" });
         }
-        if (data74.repairs === undefined || !func3.call(data74, "repairs")) {
+        if (data82.repairs === undefined || !func3.call(data82, "repairs")) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift", keyword: "required", params: { missingProperty: "repairs" }, message: "must have required property '" + "repairs" + "'" });
         }
-        for (const key18 of Object.keys(data74)) {
-          if (!(key18 === "observedAt" || key18 === "buckets" || key18 === "plans" || key18 === "documents" || key18 === "behind" || key18 === "repairs")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift", keyword: "additionalProperties", params: { additionalProperty: key18, allowed: ["observedAt", "buckets", "plans", "documents", "behind", "repairs"] }, message: "must NOT have additional properties" });
+        for (const key20 of Object.keys(data82)) {
+          if (!(key20 === "observedAt" || key20 === "buckets" || key20 === "plans" || key20 === "documents" || key20 === "behind" || key20 === "repairs")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift", keyword: "additionalProperties", params: { additionalProperty: key20, allowed: ["observedAt", "buckets", "plans", "documents", "behind", "repairs"] }, message: "must NOT have additional properties" });
           }
         }
-        if (data74.observedAt !== undefined && func3.call(data74, "observedAt")) {
-          let data75 = data74.observedAt;
-          if (typeof data75 === "string") {
-            if (!formats4.validate(data75)) {
+        if (data82.observedAt !== undefined && func3.call(data82, "observedAt")) {
+          let data83 = data82.observedAt;
+          if (typeof data83 === "string") {
+            if (!formats4.validate(data83)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift/observedAt", keyword: "format", params: { format: "date-time" }, message: 'must match format "' + "date-time" + '"' });
             }
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift/observedAt", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
         }
-        if (data74.buckets !== undefined && func3.call(data74, "buckets")) {
-          let data76 = data74.buckets;
-          if (!(typeof data76 == "number" && (!(data76 % 1) && !isNaN(data76)) && isFinite(data76))) {
+        if (data82.buckets !== undefined && func3.call(data82, "buckets")) {
+          let data84 = data82.buckets;
+          if (!(typeof data84 == "number" && (!(data84 % 1) && !isNaN(data84)) && isFinite(data84))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift/buckets", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data76 == "number" && isFinite(data76)) {
-            if (data76 < 0 || isNaN(data76)) {
+          if (typeof data84 == "number" && isFinite(data84)) {
+            if (data84 < 0 || isNaN(data84)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift/buckets", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
         }
-        if (data74.plans !== undefined && func3.call(data74, "plans")) {
-          let data77 = data74.plans;
-          if (!(typeof data77 == "number" && (!(data77 % 1) && !isNaN(data77)) && isFinite(data77))) {
+        if (data82.plans !== undefined && func3.call(data82, "plans")) {
+          let data85 = data82.plans;
+          if (!(typeof data85 == "number" && (!(data85 % 1) && !isNaN(data85)) && isFinite(data85))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift/plans", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data77 == "number" && isFinite(data77)) {
-            if (data77 < 0 || isNaN(data77)) {
+          if (typeof data85 == "number" && isFinite(data85)) {
+            if (data85 < 0 || isNaN(data85)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift/plans", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
         }
-        if (data74.documents !== undefined && func3.call(data74, "documents")) {
-          let data78 = data74.documents;
-          if (!(typeof data78 == "number" && (!(data78 % 1) && !isNaN(data78)) && isFinite(data78))) {
+        if (data82.documents !== undefined && func3.call(data82, "documents")) {
+          let data86 = data82.documents;
+          if (!(typeof data86 == "number" && (!(data86 % 1) && !isNaN(data86)) && isFinite(data86))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift/documents", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data78 == "number" && isFinite(data78)) {
-            if (data78 < 0 || isNaN(data78)) {
+          if (typeof data86 == "number" && isFinite(data86)) {
+            if (data86 < 0 || isNaN(data86)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift/documents", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
         }
-        if (data74.behind !== undefined && func3.call(data74, "behind")) {
-          let data79 = data74.behind;
-          if (!(typeof data79 == "number" && (!(data79 % 1) && !isNaN(data79)) && isFinite(data79))) {
+        if (data82.behind !== undefined && func3.call(data82, "behind")) {
+          let data87 = data82.behind;
+          if (!(typeof data87 == "number" && (!(data87 % 1) && !isNaN(data87)) && isFinite(data87))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift/behind", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data79 == "number" && isFinite(data79)) {
-            if (data79 < 0 || isNaN(data79)) {
+          if (typeof data87 == "number" && isFinite(data87)) {
+            if (data87 < 0 || isNaN(data87)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift/behind", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
         }
-        if (data74.repairs !== undefined && func3.call(data74, "repairs")) {
-          let data80 = data74.repairs;
-          if (!(typeof data80 == "number" && (!(data80 % 1) && !isNaN(data80)) && isFinite(data80))) {
+        if (data82.repairs !== undefined && func3.call(data82, "repairs")) {
+          let data88 = data82.repairs;
+          if (!(typeof data88 == "number" && (!(data88 % 1) && !isNaN(data88)) && isFinite(data88))) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift/repairs", keyword: "type", params: { type: "integer" }, message: "must be integer" });
           }
-          if (typeof data80 == "number" && isFinite(data80)) {
-            if (data80 < 0 || isNaN(data80)) {
+          if (typeof data88 == "number" && isFinite(data88)) {
+            if (data88 < 0 || isNaN(data88)) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/drift/repairs", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
             }
           }
