@@ -75,7 +75,7 @@ export const suites: readonly Suite[] = [
   onEngines('store', 120, { lane: 'background', isRepeated: true }),
   // It needs an index without other plans.
   onEngines('main-job', 60, { isRepeated: true }),
-  onEngines('engine-faults', 240, { long: true }),
+  onEngines('engine-faults', 540, { programs: ['chromium'], long: true }),
   onEngines('search', 90, { lane: 'stacks' }),
   onEngines('crash-points', 400, { lane: 'stacks', long: true }),
   onEngines('self-repair', 90, { lane: 'stacks' }),

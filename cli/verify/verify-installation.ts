@@ -3,12 +3,12 @@
 import { delay } from '../../src/lib/delay.ts';
 import { describeProblem } from '../../src/lib/describe-problem.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { findWriteRoute, type Timeline } from '../../src/lib/write-route.ts';
 import { toPlanPath } from '../../src/plan-files/revisions.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { type Print, seconds, table } from '../../src/terminal/print.ts';
 import { type Api, send } from '../import/api.ts';
 import { copySample, type Sample } from './sample.ts';
-import { findWriteRoute, type Timeline } from './write-route.ts';
 
 type Schemas = components['schemas'];
 type Headers = Readonly<Record<string, string>>;

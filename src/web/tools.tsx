@@ -3,7 +3,8 @@
 import shared from './admin/console/console.css' with { type: 'text' };
 import files from './admin/files/files.css' with { type: 'text' };
 import { Files } from './admin/files/files.tsx';
-import { OperationsView } from './admin/operations/view.tsx';
+import pipeline from './admin/pipeline/pipeline.css' with { type: 'text' };
+import { PipelineView } from './admin/pipeline/view.tsx';
 import queries from './admin/query/query.css' with { type: 'text' };
 import { QueryView } from './admin/query/view.tsx';
 import search from './admin/search/search.css' with { type: 'text' };
@@ -24,7 +25,7 @@ import type { Components } from './ui/view-components.ts';
 // These styles come with this script, because every shopper loads `style.css`. They follow it, in this order.
 const styles = new CSSStyleSheet();
 styles.replaceSync(
-  [shared, files, search, queries, table, position, spreadsheet, book, census, proposal].join(''),
+  [shared, files, pipeline, search, queries, table, position, spreadsheet, book, census, proposal].join(''),
 );
 document.adoptedStyleSheets = [...document.adoptedStyleSheets, styles];
 
@@ -46,5 +47,5 @@ export const components: Components<'tools'> = {
   position: PositionView,
   files: Files,
   query: QueryView,
-  follow: OperationsView,
+  pipeline: PipelineView,
 };

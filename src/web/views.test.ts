@@ -8,7 +8,7 @@ test.each([
   ['?view=find&serviceName=Yearly+physical&serviceCopayMax=20', 'search'],
   ['?view=plan&plan=a', 'plan'],
   ['?view=compare&plan=a&plan=b', 'compare'],
-  ['?view=follow', 'follow'],
+  ['?view=follow', 'pipeline'],
   ['?view=files', 'files'],
   ['?county=48201&age=45&service=x-ray', 'finder'],
   ['?county=48201&q=Larkspur', 'search'],

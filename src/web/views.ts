@@ -53,7 +53,7 @@ export const views = {
     open: (query) => toQuery({ view: 'files', list: 'all', plan: '', compare: '' }, query),
   },
   query: { script: 'tools', audience: 'staff', label: 'Query' },
-  follow: { script: 'tools', audience: 'staff', label: 'Operations', scope: 'plans:admin' },
+  pipeline: { script: 'tools', audience: 'staff', label: 'Pipeline', scope: 'plans:admin' },
 } as const satisfies Record<string, View>;
 
 export type ViewName = keyof typeof views;
@@ -70,9 +70,15 @@ const implied = (query: Query): ViewName =>
 const isNamed = (name: string): name is ViewName =>
   Object.hasOwn(views, name) && !['plan', 'search', 'finder'].includes(name);
 
+/** Released links have these names, too. */
+const formerNames = new Map([
+  ['renewals', 'clients'],
+  ['follow', 'pipeline'],
+]);
+
 export function findView(query: Query): ViewName {
-  // Released links name the list of clients in two ways.
-  const name = query.has('view', 'renewals') ? 'clients' : (query.get('view') ?? '');
+  const given = query.get('view') ?? '';
+  const name = formerNames.get(given) ?? given;
   return isNamed(name) ? name : implied(query);
 }
 

@@ -1,7 +1,9 @@
-import type { components } from '../../src/routes/generated/types.ts';
-import { seconds } from '../../src/terminal/print.ts';
-
-export type Timeline = components['schemas']['Timeline'];
+/** When a write reached these stages, as `getIndexing` reports it. */
+export interface Timeline {
+  readonly committed?: string;
+  readonly relayed?: string;
+  readonly delivered?: string;
+}
 
 /** The way that a write took to the search index. */
 export interface WriteRoute {
@@ -20,16 +22,17 @@ export function findWriteRoute({ committed, relayed, delivered }: Timeline): Wri
     return { isQueue: false, text };
   }
   const waitedMs = Date.parse(delivered) - Date.parse(committed);
+  const waited = `${(waitedMs / 1_000).toFixed(1)} s`;
   if (relayed === undefined) {
     const text =
       'the write did not go through the queue. No relay announced it, so a search consumer took it from Redis after ' +
-      `${seconds(waitedMs)}. Check the relay and RabbitMQ.`;
+      `${waited}. Check the relay and RabbitMQ.`;
     return { isQueue: false, text };
   }
   if (waitedMs > maxQueuedMs) {
     const text =
       'the write may not have gone through the queue. A relay announced it, but a search consumer got it only after ' +
-      `${seconds(waitedMs)}. Check for a backlog, and that the search consumers can reach RabbitMQ.`;
+      `${waited}. Check for a backlog, and that the search consumers can reach RabbitMQ.`;
     return { isQueue: false, text };
   }
   return { isQueue: true, text: 'the write went through the queue: Redis, relay, RabbitMQ, search consumer' };

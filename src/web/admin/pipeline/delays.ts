@@ -1,0 +1,120 @@
+/** The troubles of the relay and the consumers: a pause, a backlog, or silence. */
+
+import { toClock, toDuration } from './amounts.ts';
+import { type Figures, type Pipeline, toBrokerAgeMs } from './reading.ts';
+import { butSaved, type Stage, type Trouble } from './trouble.ts';
+
+/** Normal indexing takes a second, and the history gathers revisions for five. */
+const behindAfterS = 10;
+/** By then, another relay has taken over from one that crashed. */
+const silentAfterMs = 30_000;
+
+/** @param explained the stages that wait for an engine that is known to be down */
+export function listDelays(figures: Figures, explained: readonly Stage[]): Trouble[] {
+  const { pipeline } = figures;
+  const delays = workers
+    .filter(({ stage }) => !explained.includes(stage))
+    .flatMap((worker) => findPause(pipeline, worker) ?? findBacklog(figures, worker) ?? []);
+  const isRelayExplained = explained.includes('relay') || delays.some(({ stage }) => stage === 'relay');
+  return isRelayExplained ? delays : [...delays, ...findSilentRelay(pipeline)];
+}
+
+/** A role that works through a backlog. */
+interface Worker {
+  readonly stage: Stage;
+  readonly readBacklog: (pipeline: Pipeline) => {
+    readonly pending?: number | undefined;
+    readonly oldestAt?: string;
+    readonly oldestAgeSeconds?: number;
+  };
+  readonly paused: string;
+  readonly stalled: string;
+  /** What is behind, if the backlog moves. */
+  readonly behind: string;
+  readonly effect: string;
+  readonly ifStalled: string;
+  readonly ifBehind: string;
+}
+
+const workers: readonly Worker[] = [
+  {
+    stage: 'relay',
+    readBacklog: ({ relay }) => ({ ...relay, pending: relay.waiting }),
+    paused: 'The relay is paused',
+    stalled: 'The relay is not announcing changes',
+    behind: 'The relay',
+    effect: 'Consumers take changes straight from Redis, so search is a few seconds behind.',
+    ifStalled: 'Check that a relay is running. If one is, check that RabbitMQ answers.',
+    ifBehind: 'This is normal during a large import. If it lasts, check the load on RabbitMQ.',
+  },
+  {
+    stage: 'consumers',
+    readBacklog: ({ search }) => search,
+    paused: 'A search consumer is paused',
+    stalled: 'The search consumers are not indexing',
+    behind: 'Search',
+    effect: 'Searches may miss the latest changes. Reading a plan by its ID gets them.',
+    ifStalled: 'Check that a search consumer is running. If one is, check the load on Elasticsearch.',
+    ifBehind: 'This is normal during a large import. If it lasts, add search consumers.',
+  },
+  {
+    stage: 'history',
+    readBacklog: ({ history }) => history,
+    paused: 'A history consumer is paused',
+    stalled: 'The history consumer is not storing revisions',
+    behind: 'The history',
+    effect: 'Redis keeps the revisions meanwhile. Writes stop if its stream of recent changes fills up.',
+    ifStalled: 'Check that a history consumer is running. If one is, check the load on Elasticsearch.',
+    ifBehind: 'This is normal during a large import. If it lasts, check the load on Elasticsearch.',
+  },
+];
+
+const toStage = (part: string): Stage =>
+  part === 'history-consumer'
+    ? 'history'
+    : ['start', 'relay', 'sweeper', 'dead-letters'].includes(part)
+      ? 'relay'
+      : 'consumers';
+
+/** Returns the pauses of a stage, the longest first. */
+export const listPauses = ({ pauses }: Pipeline, stage: Stage): Pipeline['pauses'] =>
+  pauses.filter(({ part }) => toStage(part) === stage).toSorted((a, b) => a.since.localeCompare(b.since));
+
+function findPause(pipeline: Pipeline, { stage, paused, effect }: Worker): Trouble | undefined {
+  const [pause] = listPauses(pipeline, stage);
+  return (
+    pause && {
+      stage,
+      title: butSaved(paused),
+      effect,
+      remedy: `Fix what ${pause.process} has reported since ${toClock(pause.since)}. It resumes by itself.`,
+      reason: pause.reason,
+    }
+  );
+}
+
+/** Processes do not report that they run, so one that has stopped shows only as a backlog that does not move. */
+function findBacklog({ pipeline, earlier }: Figures, worker: Worker): Trouble | undefined {
+  const { stage, readBacklog, effect } = worker;
+  const { pending = 0, oldestAt, oldestAgeSeconds = 0 } = readBacklog(pipeline);
+  if (oldestAgeSeconds <= behindAfterS) return undefined;
+  const before = earlier && readBacklog(earlier);
+  if (before !== undefined && before.oldestAt === oldestAt && pending >= (before.pending ?? 0))
+    return { stage, title: butSaved(worker.stalled), effect, remedy: worker.ifStalled };
+  const title = butSaved(`${worker.behind} is ${toDuration(oldestAgeSeconds * 1_000)} behind`);
+  return { stage, title, effect, remedy: worker.ifBehind };
+}
+
+function findSilentRelay(pipeline: Pipeline): Trouble[] {
+  const ageMs = toBrokerAgeMs(pipeline);
+  if (ageMs !== undefined && ageMs <= silentAfterMs) return [];
+  return [
+    {
+      stage: 'relay',
+      title: butSaved(`No relay has reported ${ageMs === undefined ? 'yet' : `for ${toDuration(ageMs)}`}`),
+      effect:
+        'The state of RabbitMQ is unknown, and new changes may take a few seconds longer to be searchable.',
+      remedy: 'Check that a relay is running.',
+    },
+  ];
+}
