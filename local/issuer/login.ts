@@ -53,7 +53,7 @@ const page = `<!doctype html>
 <form method="post">
   <label>User name <input name="subject" value="${defaultAccount.subject}" required autofocus></label>
   <label>Organization <input name="org" value="${defaultAccount.org}" required></label>
-  <label><input type="checkbox" name="operator"> Operator (can see all organizations)</label>
+  <label><input type="checkbox" name="operator" checked> Operator (can see the pipeline and all organizations)</label>
   <button>Sign in</button>
 </form>
 </html>
