@@ -3001,6 +3001,25 @@ export interface components {
             };
             /** @description The name of the live search index. Absent until a consumer has created one. */
             generation?: string;
+            /** @description What Elasticsearch told this API process within the last three seconds. */
+            elasticsearch?: {
+                /** @description One item for each address in `ELASTICSEARCH_URLS`. A load balancer counts as one node. */
+                nodes: {
+                    /** @description Host and port. */
+                    address: string;
+                    /** @description The node's name; absent if it has never answered this process. */
+                    name?: string;
+                    /** @description Whether it answered within two seconds and accepted the credentials. */
+                    isUp: boolean;
+                    /** @description Why it is not up. */
+                    reason?: string;
+                }[];
+                /**
+                 * @description The health of the search index; absent if no node reported it. `yellow`: a replica is missing, as it always is with one node. `red`: all or part of the index is unavailable.
+                 * @enum {string}
+                 */
+                health?: "green" | "yellow" | "red";
+            };
             search: components["schemas"]["Backlog"];
             history: components["schemas"]["Backlog"];
             stream: {

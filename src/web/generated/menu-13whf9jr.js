@@ -1,4 +1,4 @@
-import{r,e,wn}from"./main-qx1sgbg1.js";var s=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
+import{r,e,wn}from"./main-da0yv7qj.js";var s=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
 .dropdown {
   position: relative;
 }
