@@ -32,7 +32,7 @@ export async function findEarlier(
   context: Context,
   caller: Caller,
   plan: string,
-  bounds: Earlier,
+  bounds: { readonly before: number | undefined; readonly atMs?: number },
   signal: AbortSignal,
 ): Promise<number | undefined> {
   const { before, atMs = Number.POSITIVE_INFINITY } = bounds;
@@ -40,23 +40,8 @@ export async function findEarlier(
   // is its time in µs, unless Redis' clock was set back.
   const last = before === undefined ? undefined : String(Math.min(before - 1, (atMs + 1) * 1_000));
   const scope = await openHistory(context, caller, last, signal);
-  return findEarlierIn(context, scope, plan, bounds, signal);
-}
-
-interface Earlier {
-  readonly before: number | undefined;
-  readonly atMs?: number;
-}
-
-/** Like `findEarlier`, in a history that is already open. */
-export async function findEarlierIn(
-  { search, searchTimeoutMs }: Context,
-  scope: HistoryScope,
-  plan: string,
-  { before, atMs }: Earlier,
-  signal: AbortSignal,
-): Promise<number | undefined> {
-  const filter = { ...scope, plans: [plan], before: before?.toString(), atMs };
+  const { search, searchTimeoutMs } = context;
+  const filter = { ...scope, plans: [plan], before: before?.toString(), atMs: bounds.atMs };
   const { items } = await findRevisions(search, filter, { limit: 1, timeoutMs: searchTimeoutMs, signal });
   return items[0]?.revision;
 }

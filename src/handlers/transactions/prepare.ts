@@ -1,5 +1,5 @@
 /** Turns the writes of a request into those that Redis checks and commits. */
-import type { HistoryScope } from '../../es/history-index.ts';
+import { findPreviousRevisions } from '../../es/history-index.ts';
 import { nextTurn } from '../../lib/in-turns.ts';
 import type { Reservation } from '../../limits/shared-limit.ts';
 import { listMarketMoves, type MarketMove } from '../../plan/rating/market-moves.ts';
@@ -13,7 +13,7 @@ import type { Context } from '../context.ts';
 import { isLongerThan, toDocument } from '../plan-document.ts';
 import { bodyTooLarge, invalidTree } from '../problems.ts';
 import { checkReservedIds } from '../reserved-ids.ts';
-import { findEarlierIn, findRevision, openHistory } from '../revisions.ts';
+import { findRevision, openHistory } from '../revisions.ts';
 import { conflict, noSuchRevision, reverse } from '../undo.ts';
 import { invalid, type Refusal, type RequestedWrite } from './refusals.ts';
 
@@ -43,7 +43,7 @@ export async function prepareWrites(
   const results: (TransactionWrite | Refusal)[] = [];
   const moves: MarketMove[] = [];
   const users = new Map<string, number>();
-  let history: HistoryScope | undefined;
+  let previous: ReadonlyMap<string, number> | undefined;
   let bytes = 0;
   for (const [index, write] of writes.entries()) {
     await nextTurn(signal);
@@ -56,8 +56,8 @@ export async function prepareWrites(
     else if (action === 'delete')
       result = { operation: 'delete', plan: objectId, ifMatch: [`${write.revision}`] };
     else {
-      history ??= await openUndoneHistory(preparation, writes);
-      result = await prepareUndo(preparation, history, write, present);
+      previous ??= await findPrevious(preparation, writes);
+      result = await prepareUndo(preparation, previous.get(objectId), write, present);
     }
     const document = 'refused' in result ? undefined : result.document;
     const repeated = claimIds(users, document?.objects ?? [objectId], index);
@@ -104,18 +104,21 @@ async function preparePut(
   return { operation: 'replace', plan: objectId, document, ifMatch: [`${revision}`] };
 }
 
-/** Waits once for everything before the newest revision to undo. A client may name one that does not exist yet. */
-async function openUndoneHistory(
-  { context, caller, signal }: Preparation,
-  writes: readonly RequestedWrite[],
-) {
-  const newest = Math.max(...writes.map(({ action, revision }) => (action === 'undo' ? revision - 1 : 0)), 0);
-  return openHistory(context, caller, `${Math.min(newest, Number(await readHead(context.store)))}`, signal);
+/**
+ * Returns, by plan, the revision before the one to undo. Waits once for everything before the newest of those. A client
+ * may name one that does not exist yet.
+ */
+async function findPrevious({ context, caller, signal }: Preparation, writes: readonly RequestedWrite[]) {
+  const undos = writes.filter(({ action }) => action === 'undo');
+  const newest = Math.max(...undos.map(({ revision }) => revision - 1), 0);
+  const token = `${Math.min(newest, Number(await readHead(context.store)))}`;
+  const scope = await openHistory(context, caller, token, signal);
+  return findPreviousRevisions(context.search, scope, undos, { timeoutMs: context.searchTimeoutMs, signal });
 }
 
 async function prepareUndo(
-  { context, caller, signal, strict }: Preparation,
-  history: HistoryScope,
+  { context, caller, strict }: Preparation,
+  earlier: number | undefined,
   { objectId: plan, revision }: RequestedWrite,
   present: StoredPlan | undefined,
 ): Promise<TransactionWrite | Refusal> {
@@ -123,10 +126,7 @@ async function prepareUndo(
   if (undone === undefined) return { refused: noSuchRevision() };
   const base = present?.revision ?? '0';
   const isCreation = undone.operation === 'create';
-  const earlier = isCreation
-    ? undefined
-    : await findEarlierIn(context, history, plan, { before: revision }, signal);
-  const before = (await findRevision(context, caller, plan, earlier))?.body;
+  const before = isCreation ? undefined : (await findRevision(context, caller, plan, earlier))?.body;
   const isUndone = present === undefined ? isCreation : present.body === before;
   if (isUndone) return { operation: 'check', plan, base };
   if (isCreation) {
