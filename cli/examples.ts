@@ -8,6 +8,7 @@ import { readLines } from '../src/json/lines.ts';
 import { ExplainedError } from '../src/lib/explained-error.ts';
 import type { Names } from '../src/names.ts';
 import type { MarketDeclaration, Plan } from '../src/plan/types.ts';
+import { newId, toChangeHeaders } from '../src/plan-files/change-sets/names.ts';
 import { openFiles } from '../src/plan-files/layouts.ts';
 import { toPlanPath } from '../src/plan-files/revisions.ts';
 import { mergeStated } from '../src/plan-files/stated-plan.ts';
@@ -134,12 +135,15 @@ export async function removeExamples(target: Target, until: 'quotes' | 'search' 
     if (isDeepStrictEqual(JSON.parse(text), body)) await send(target, 'PUT', path, [], { body: empty });
   }
   const revisions: number[] = [];
+  const change = toChangeHeaders(newId(), 'Removed the examples');
   let changed = 0;
   await mapEach(await listExamples(target), async (example) => {
     const stored = await readStored(target, example);
     if (stored === undefined) return;
     const answer = isUnchanged(stored.plan, example)
-      ? await send(target, 'DELETE', toPlanPath(example.objectId), [404, 412], { headers: stored.ifMatch })
+      ? await send(target, 'DELETE', toPlanPath(example.objectId), [404, 412], {
+          headers: { ...change, ...stored.ifMatch },
+        })
       : undefined;
     if (answer === undefined || answer.status === 412) changed++;
     else revisions.push(answer.revision ?? 0);
@@ -200,7 +204,11 @@ async function writeNew(
   const lines = readLines(body.stream().getReader(), maxLineBytes);
   const answers: Answer[] = [];
   await sendAll(new Sender(lines, (_, answer) => answers.push(answer)), {
-    target: { url: apiUrl, existing: 'keep' },
+    target: {
+      url: apiUrl,
+      existing: 'keep',
+      change: toChangeHeaders(newId(), `Imported the examples: ${source}`),
+    },
     newToken: async () => token,
     renewable: false,
     signal,

@@ -3,6 +3,7 @@ import { defineCommand, exitCodes, UsageError } from '../../src/commands/command
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
+import { readUndoEffect } from '../../src/plan-files/change-sets/credits.ts';
 import {
   countUndone,
   describeConflict,
@@ -46,6 +47,8 @@ export const undo = defineCommand(
     const lines = result.conflicts.map((conflict) => `kept  ${describeConflict(conflict)}`);
     lines.push(...describeUndo(result, isDryRun));
     if (countUndone(result) > 0) {
+      if (isDryRun && result.left === 0)
+        lines.push(...(await readUndoEffect(toSend(api, signal), writes, result)).lines);
       lines.push(...listCaveats(writes));
       lines.push(isDryRun ? 'To undo it, add --write.' : `The undo is the change set ${undoing.changeSet}.`);
     }

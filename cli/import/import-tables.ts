@@ -8,6 +8,7 @@ import { readSteps, type Step, type StepOptions } from '../../src/plan-files/ste
 import { unlessAborted } from '../../src/terminal/interrupt.ts';
 import { toSend } from './api.ts';
 import { BenchmarkWriter } from './benchmark-writer.ts';
+import { previewCredits } from './credit-preview.ts';
 import { Declarer } from './declarer.ts';
 import { ExportedPlans } from './exported-plans.ts';
 import { toLines, writeLines } from './lines.ts';
@@ -55,7 +56,8 @@ export async function importTables(
     else if (options.dryRun) {
       // Loads the validators, which would delay every command.
       const { compareSteps, printComparisons } = await import('./compare-plans.ts');
-      code = await unlessAborted(signal, printComparisons(compareSteps(steps, options.onUnwritten), stored));
+      const compared = compareSteps(previewCredits(steps, toSend(api, signal)), options.onUnwritten);
+      code = await unlessAborted(signal, printComparisons(compared, stored));
     } else {
       const conversion = JSON.stringify([org, [...(states ?? [])], reading.isConfirmed, reading.rules]);
       const benchmarks = new BenchmarkWriter(toSend(api, signal), stored, (text) => bar.say(text));

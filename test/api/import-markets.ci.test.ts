@@ -182,6 +182,7 @@ test('a colleague undoes an import that was resumed, and the next import finds n
 
   const preview = await org.run('undo', id);
   expect(preview.output).toContain('The undo would revert 3 plan variants and delete 1 plan variant.');
+  expect(preview.output).toContain('from $600 to $520 a month');
   expect(await org.benchmark()).toBe(600);
   expect(await org.run('undo', id, '--write')).toMatchObject({ code: 0 });
   expect([await org.benchmark(), await org.source()]).toEqual([520, { landscape: 'unchecked' }]);
@@ -203,6 +204,7 @@ test("a table's new silver plan counts in a declared market, until the import is
 P,2027,PPO,TX,Silver,Individual,1,2027-01-01,0,X-ray,yes`,
     'new.premiums.csv': 'plan,planYear,ratingArea,counties,age 0\nP,2027,10,48201,400',
   };
+  expect((await org.import(table, ['--dry-run'])).errors).toContain('from $520 to $500 a month');
   const imported = await org.import(table);
   expect(imported).toMatchObject({ code: 0 });
   expect(await org.benchmark()).toBe(500);

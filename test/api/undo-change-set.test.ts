@@ -53,7 +53,7 @@ test('keeps all variants of a plan with a conflict, and undoes the others', asyn
     'The undo reverted 3 plan variants, restored 3 plan variants, and deleted 3 plan variants.',
     '1 plan cannot be undone, and stays as it is in all variants.',
   ]);
-  expect(preview.conflicts[0].reason).toContain('99901TX0010011-01: /planName was "Wrong"');
+  expect(preview.conflicts[0].reason).toContain('99901TX0010011-01: Name was "Wrong"');
   expect(await names([...changed, ...deleted])).toEqual(Array(6).fill('Right'));
   expect(await names(contested)).toEqual(['Wrong', 'Later', 'Wrong']);
   expect(await names(created)).toEqual([undefined, undefined, undefined]);

@@ -45,6 +45,6 @@ export const describeConflict = ({ reason, isPartlyUndone }: Conflict): string =
 export const listCaveats = (writes: readonly Written[]): string[] =>
   writes.some(isCmsImport)
     ? [
-        'The markets stay declared complete, and keep the renewals and ZIP codes of the import. Quotes no longer name their source. Import the right files to replace all of these.',
+        'An undo restores only plans. The markets stay declared complete, keep the renewals and ZIP codes of the import, and name no source until the right files are imported.',
       ]
     : [];

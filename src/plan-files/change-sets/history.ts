@@ -2,6 +2,7 @@
 import { canonical } from '../../json/canonical.ts';
 import { readReason } from '../../lib/describe-problem.ts';
 import { ExplainedError } from '../../lib/explained-error.ts';
+import type { PlanChange } from '../../plan/checks/plan-change.ts';
 import type { Plan } from '../../plan/types.ts';
 import type { components } from '../../routes/generated/types.ts';
 import { toPlanPath } from '../revisions.ts';
@@ -80,6 +81,15 @@ export async function readBefore(send: Send, write: Written): Promise<Plan | und
   const previous = items.find((each) => each.revision < revision);
   if (previous === undefined) throw erased(objectId);
   return await readAfter(send, previous);
+}
+
+/** @param writes of one `objectId`, newest first */
+export async function readChange(send: Send, writes: readonly Written[]): Promise<PlanChange> {
+  const [newest, oldest] = [writes[0], writes.at(-1)];
+  return {
+    before: oldest && (await readBefore(send, oldest)),
+    after: newest && (await readAfter(send, newest)),
+  };
 }
 
 export class ErasedError extends ExplainedError {}

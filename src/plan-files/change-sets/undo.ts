@@ -1,5 +1,6 @@
 /** Undoes any number of writes, such as an import, in transactions that keep a plan's variants together. */
 import { groupBy } from '../../lib/group-by.ts';
+import { describePlace } from '../../plan/document/describe.ts';
 import { parseObjectId, toShownId } from '../../plan/id.ts';
 import type { components } from '../../routes/generated/types.ts';
 import { stateOfPlan } from '../cms/values.ts';
@@ -210,5 +211,7 @@ async function readRefusal(response: Response, writes: readonly Written[]) {
 function describeFaults([first, ...others]: readonly Fault[]): string | undefined {
   if (first === undefined) return undefined;
   const more = others.length === 0 ? '' : ` (and ${others.length} more)`;
-  return `${toShownId(first.write.objectId)}: ${first.detail}${more}`;
+  // A conflict begins with the pointer to its value.
+  const detail = first.detail.replace(/^\/.*?(?= was )/, (path) => describePlace(path, new Map()));
+  return `${toShownId(first.write.objectId)}: ${detail}${more}`;
 }

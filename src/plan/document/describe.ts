@@ -130,7 +130,7 @@ function describeValue({ path, from, to }: Change, services: ReadonlyMap<string,
 const containers = new Set(['planCostShares', 'otherTiers', 'planserviceCostShares', 'linkedService']);
 
 /** Names a path: `Specialist visit, out of network, copay`, or `Rating area 10, age 40`. */
-function describePlace(path: string, services: ReadonlyMap<string, string>): string {
+export function describePlace(path: string, services: ReadonlyMap<string, string>): string {
   const [first = '', key = '', ...rest] = path.slice(1).split('/');
   const list = (steps: readonly string[]) => steps.filter((step) => !containers.has(step)).map(toWords);
   let parts = list([first, key, ...rest]);

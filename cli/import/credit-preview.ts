@@ -1,0 +1,28 @@
+import { toPrintable } from '../../src/lib/printable.ts';
+import { mayMoveBenchmark } from '../../src/plan/checks/credit-effect.ts';
+import type { PlanChange } from '../../src/plan/checks/plan-change.ts';
+import {
+  maxComparedPlans,
+  readCreditEffect,
+  tooManyPlans,
+} from '../../src/plan-files/change-sets/credits.ts';
+import type { Send } from '../../src/plan-files/change-sets/history.ts';
+import { isWritten } from '../../src/plan-files/decision.ts';
+import type { Step } from '../../src/plan-files/steps.ts';
+
+/** Passes the steps of a dry run on, and then prints what they would do to the tax credits of declared markets. */
+export async function* previewCredits(steps: AsyncIterable<Step>, send: Send): AsyncGenerator<Step> {
+  const changes: PlanChange[] = [];
+  let declaresMarkets = false;
+  for await (const step of steps) {
+    yield step;
+    if (step.kind === 'withdrawal') declaresMarkets ||= step.declaration.body.benchmarkPlans !== undefined;
+    if (step.kind !== 'decision' || !isWritten(step.decision) || changes.length > maxComparedPlans) continue;
+    const change = { before: step.decision.former, after: step.decision.plan };
+    if (mayMoveBenchmark(change)) changes.push(change);
+  }
+  // The dry run of a whole market says what it would declare instead.
+  if (declaresMarkets || changes.length === 0) return;
+  const { lines } = changes.length > maxComparedPlans ? tooManyPlans : await readCreditEffect(send, changes);
+  for (const line of lines) console.error(toPrintable(line));
+}
