@@ -1,5 +1,7 @@
 /** The views for professionals and staff. They are a script of their own, which shoppers never load. */
 
+import activity from './admin/activity/activity.css' with { type: 'text' };
+import { ActivityView } from './admin/activity/view.tsx';
 import shared from './admin/console/console.css' with { type: 'text' };
 import files from './admin/files/files.css' with { type: 'text' };
 import { Files } from './admin/files/files.tsx';
@@ -25,7 +27,20 @@ import type { Components } from './ui/view-components.ts';
 // These styles come with this script, because every shopper loads `style.css`. They follow it, in this order.
 const styles = new CSSStyleSheet();
 styles.replaceSync(
-  [shared, files, pipeline, search, queries, table, position, spreadsheet, book, census, proposal].join(''),
+  [
+    shared,
+    activity,
+    files,
+    pipeline,
+    search,
+    queries,
+    table,
+    position,
+    spreadsheet,
+    book,
+    census,
+    proposal,
+  ].join(''),
 );
 document.adoptedStyleSheets = [...document.adoptedStyleSheets, styles];
 
@@ -46,6 +61,7 @@ export const components: Components<'tools'> = {
   census: CensusView,
   position: PositionView,
   files: Files,
+  activity: ActivityView,
   query: QueryView,
   pipeline: PipelineView,
 };

@@ -52,6 +52,7 @@ export const views = {
     label: 'Files',
     open: (query) => toQuery({ view: 'files', list: 'all', plan: '', compare: '' }, query),
   },
+  activity: { script: 'tools', audience: 'staff', label: 'Activity' },
   query: { script: 'tools', audience: 'staff', label: 'Query' },
   pipeline: { script: 'tools', audience: 'staff', label: 'Pipeline', scope: 'plans:admin' },
 } as const satisfies Record<string, View>;

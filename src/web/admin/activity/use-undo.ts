@@ -1,0 +1,91 @@
+/** The steps of an undo: it is checked, confirmed if there is something to consider, and run. */
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { readUndoEffect } from '../../../plan-files/change-sets/credits.ts';
+import { countUndone, describeUndo, listCaveats } from '../../../plan-files/change-sets/describe.ts';
+import { listWrites, type Written } from '../../../plan-files/change-sets/history.ts';
+import { type Conflict, Undo, type UndoResult } from '../../../plan-files/change-sets/undo.ts';
+import { toReason } from '../../api.ts';
+import type { Event } from './events.ts';
+import { openSend } from './send.ts';
+
+export type UndoState =
+  | { readonly step: 'idle' }
+  | { readonly step: 'reading' | 'checking' | 'undoing'; readonly done: number; readonly total: number }
+  | {
+      readonly step: 'asking' | 'stopped' | 'ended';
+      readonly lines: readonly string[];
+      readonly conflicts: readonly Conflict[];
+      /** Begins or continues the undo. */
+      readonly proceed?: () => void;
+    };
+
+/** More than one transaction cannot be undone in a moment, so the user is asked first. */
+const maxUnasked = 50;
+
+export function useUndo(event: Event, onUndone: (token: string) => void) {
+  const [state, setState] = useState<UndoState>({ step: 'idle' });
+  const stopper = useRef(new AbortController());
+  // Whoever leaves the view would not learn how it ended. The list then says that it is partly undone.
+  useLayoutEffect(() => () => stopper.current.abort(), []);
+  const isUndoing = state.step === 'undoing';
+  useLayoutEffect(() => {
+    const warn = (leaving: BeforeUnloadEvent) => leaving.preventDefault();
+    if (isUndoing) addEventListener('beforeunload', warn);
+    return () => removeEventListener('beforeunload', warn);
+  }, [isUndoing]);
+
+  const newSignal = () => {
+    stopper.current = new AbortController();
+    return stopper.current.signal;
+  };
+  const showProgress =
+    (step: 'checking' | 'undoing') =>
+    ({ total, left }: UndoResult) =>
+      setState({ step, done: total - left, total });
+
+  async function run(undo: Undo, caveats: readonly string[]): Promise<void> {
+    showProgress('undoing')(undo.result);
+    const failure = await undo.run(showProgress('undoing'), newSignal()).then(
+      () => undefined,
+      (error) => `${toReason(error)} The undo has stopped, and may be partly done.`,
+    );
+    const { result, token } = undo;
+    const { conflicts } = result;
+    const lines = failure === undefined ? describeUndo(result, false) : [failure];
+    if (failure === undefined && result.left === 0)
+      setState({ step: 'ended', lines: [...lines, ...caveats], conflicts });
+    else setState({ step: 'stopped', lines, conflicts, proceed: () => run(undo, caveats) });
+    if (token !== undefined) onUndone(token);
+  }
+
+  async function check(signal: AbortSignal): Promise<void> {
+    const send = openSend(signal);
+    const showRead = (done: number) => setState({ step: 'reading', done, total: event.writeCount });
+    showRead(0);
+    const writes: readonly Written[] = event.single
+      ? [event.single]
+      : await listWrites(send, { changeSet: event.id, org: event.org }, showRead);
+    const checked = await new Undo(send, writes, { isDryRun: true }).run(showProgress('checking'));
+    const { conflicts } = checked;
+    const lines = describeUndo(checked, true);
+    if (countUndone(checked) === 0) return setState({ step: 'ended', lines, conflicts });
+    const credits = await readUndoEffect(send, writes, checked);
+    signal.throwIfAborted();
+    const caveats = listCaveats(writes);
+    // Stopping waits for the answer to the current transaction, so its requests are never aborted.
+    const proceed = () => run(new Undo(openSend(new AbortController().signal), writes), caveats);
+    if (conflicts.length + caveats.length === 0 && !credits.mayChange && writes.length <= maxUnasked)
+      return await proceed();
+    setState({ step: 'asking', lines: [...lines, ...credits.lines, ...caveats], conflicts, proceed });
+  }
+
+  function begin(): void {
+    const signal = newSignal();
+    check(signal).catch((error) => {
+      const lines = [`${toReason(error)} Nothing was undone.`];
+      setState(signal.aborted ? { step: 'idle' } : { step: 'ended', lines, conflicts: [] });
+    });
+  }
+
+  return { state, begin, stop: () => stopper.current.abort(), cancel: () => setState({ step: 'idle' }) };
+}
