@@ -127,7 +127,7 @@ module.exports = {
       from: { path: `^src/(${readers})/`, pathNot: '\\.(test|fixture)\\.ts$' },
       to: {
         path: '^(src/|node:)|^[a-z_/]+$',
-        pathNot: `^src/((${readers}|plan|json)/|places/counties\\.ts$|lib/(count|days|explained-error|error-reason|group-by|narrow|groups)\\.ts$|routes/generated/types\\.ts$)`,
+        pathNot: `^src/((${readers}|plan|json)/|places/counties\\.ts$|lib/(count|days|describe-problem|explained-error|error-reason|group-by|narrow|groups)\\.ts$|routes/generated/types\\.ts$)`,
       },
     },
     {

@@ -1,4 +1,5 @@
 /** Says what changes do to tax credits, before they are written. */
+import { ExplainedError } from '../../lib/explained-error.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import { inGroups } from '../../lib/groups.ts';
 import { type CreditEffect, findCreditEffect, listAffectedMarkets } from '../../plan/checks/credit-effect.ts';
@@ -34,7 +35,12 @@ export async function readCreditEffect(send: Send, changes: readonly PlanChange[
     readPlans: async (objectIds: readonly string[]) =>
       (await readEach(objectIds, (id) => read<Plan>(send, toPlanPath(id)))).flatMap((plan) => plan ?? []),
   };
-  return findCreditEffect(changes, await readMarkets(reader, listAffectedMarkets(changes)));
+  try {
+    return findCreditEffect(changes, await readMarkets(reader, listAffectedMarkets(changes)));
+  } catch (error) {
+    if (!(error instanceof ExplainedError)) throw error;
+    return { mayChange: true, lines: [`The effect on tax credits is unknown. ${error.message}`] };
+  }
 }
 
 /**
