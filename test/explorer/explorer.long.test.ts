@@ -213,6 +213,14 @@ test('a variant’s ID finds its plan in one row, also if the plan is sold only 
   expect(await listIds()).toEqual(['77701TX0010001', '77701TX0010002']);
 });
 
+test('names a selected plan that the workbook cannot hold, where the user sees it', async () => {
+  await open('list=all&q=Pages');
+  await page.getByLabel('Select Plan 29').check();
+  await page.getByRole('button', { name: 'Download (.xlsx)' }).last().click();
+  const alert = page.getByRole('alert').getByText('Not in the workbook: Plan 29');
+  expect((await alert.boundingBox())?.y).toBeGreaterThan(0);
+});
+
 test('signs out, and has sent requests only to the API and the issuer', async () => {
   await signOut(page);
   await page.getByRole('button', { name: 'Sign in' }).waitFor();

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { toReason } from '../../api.ts';
+import { Long } from '../../ui/long.tsx';
 import { askWorker, saveFile } from '../../ui/worker/ask.ts';
 
 /** Saves plans, with all their variants, as the workbook that Files reads back. */
@@ -33,5 +34,19 @@ export function DownloadPlans(props: { readonly download: Download; readonly par
     <button type="button" class="plain" aria-disabled={isBusy} onClick={() => start(props.parameters)}>
       {isBusy ? 'Preparing…' : 'Download (.xlsx)'}
     </button>
+  );
+}
+
+/** The button may be a screen further down. */
+const reveal = (element: Element | null) => element?.scrollIntoView({ block: 'nearest' });
+
+export function DownloadProblems({ of: { problems } }: { readonly of: Download }) {
+  if (problems.length === 0) return null;
+  return (
+    <div ref={reveal} role="alert" class="card note part">
+      <ul>
+        <Long of={problems}>{(text) => <li key={text}>{text}</li>}</Long>
+      </ul>
+    </div>
   );
 }

@@ -5,10 +5,9 @@ import { useLoaded } from '../../api.ts';
 import { useHousehold } from '../../household.ts';
 import { navigate, toHref } from '../../navigation/location.ts';
 import { mayHave } from '../../session.ts';
-import { Long } from '../../ui/long.tsx';
 import { Failure, Link, useTitle } from '../../ui/parts.tsx';
 import { ConsolePage } from '../console/page.tsx';
-import { DownloadPlans, useDownload } from './download.tsx';
+import { DownloadPlans, DownloadProblems, useDownload } from './download.tsx';
 import { Empty } from './empty.tsx';
 import { Facets } from './facets.tsx';
 import { Foot } from './foot.tsx';
@@ -50,13 +49,7 @@ export function SearchView({ query }: { readonly query: Query }) {
           </a>
         </p>
       )}
-      {download.problems.length > 0 && (
-        <div role="alert" class="card note part">
-          <ul>
-            <Long of={download.problems}>{(text) => <li key={text}>{text}</li>}</Long>
-          </ul>
-        </div>
-      )}
+      <DownloadProblems of={download} />
       <div class="card plan-search">
         <div class="toolbar">
           <SearchForm query={query} />
