@@ -1,8 +1,8 @@
 import type { Aggregation, Query } from '../../es/client.ts';
-import { needsBenefits } from './benefits.ts';
 import { toBuckets, toDay } from './bucket-bounds.ts';
 import { type Compilation, member, type Schemas, searchBounds } from './compilation.ts';
-import { isOnlyOfBenefits, readType, toIndexed } from './fields.ts';
+import { readType, toIndexed } from './fields.ts';
+import { listNeeded, listOwners } from './later-relations.ts';
 import { checkNumber } from './leaves.ts';
 import { compileQuery } from './queries.ts';
 
@@ -97,7 +97,7 @@ function compileAggregation(to: Compilation, given: Given, place: Place): Aggreg
     isJoined: place.isJoined || given.children !== undefined || given.parent !== undefined,
   });
   const built = build(to, given, at, inner);
-  if (!place.isJoined && isOfBenefits(given, built)) to.needBenefits(at);
+  if (!place.isJoined) to.need(at, listNeededRelations(given, built));
   return built;
 }
 
@@ -116,10 +116,11 @@ function readInner(to: Compilation, given: Given, place: Place): Record<string, 
   return compileAggregations(to, aggs, place);
 }
 
-/** Whether the aggregation has results only if benefits are among the hits. */
-function isOfBenefits(given: Given, { filter }: Aggregation): boolean {
+/** Returns the later relations of which one must be among the hits for the aggregation to have results. */
+function listNeededRelations(given: Given, { filter }: Aggregation): readonly string[] {
   const { field } = given.terms ?? given.range ?? given.histogram ?? findMetric(given) ?? {};
-  return field === undefined ? filter !== undefined && needsBenefits(filter) : isOnlyOfBenefits(field);
+  if (field !== undefined) return listOwners(field);
+  return filter === undefined ? [] : listNeeded(filter);
 }
 
 function build(

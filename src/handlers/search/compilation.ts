@@ -4,8 +4,8 @@ import { escapeStep } from '../../plan/document/tree.ts';
 import type { components } from '../../routes/generated/types.ts';
 import type { Fault } from '../../routes/generated/validators.js';
 import type { Caller } from '../../store/commit.ts';
-import { findWantedBenefits, needsChildren } from './benefits.ts';
-import { allRelations, toRelation } from './fields.ts';
+import { allRelations, listChildren, toProperty, toRelation } from './fields.ts';
+import { isLater, listAsked, listIdentifying, needsChildren } from './later-relations.ts';
 
 /** Schemas of the contract. */
 export type Schemas = components['schemas'];
@@ -63,8 +63,6 @@ const shared = {
   aggregations: 'aggregations in a search',
 } as const;
 
-const withoutBenefits: Query = { terms: { relation: allRelations.filter((name) => name !== 'benefit') } };
-
 /** Maximum number of faults in a response. */
 const maxFaults = 1_000;
 
@@ -83,8 +81,8 @@ export class Compilation {
     buckets: 0,
     aggregations: 0,
   };
-  #hasBenefits = false;
-  readonly #ofBenefits: string[] = [];
+  readonly #asked = new Set<string>();
+  readonly #needs: { readonly at: string; readonly relations: readonly string[] }[] = [];
 
   constructor(caller: Caller) {
     this.visible = visibleTo(caller);
@@ -94,35 +92,54 @@ export class Compilation {
     if (this.faults.length < maxFaults) this.faults.push({ pointer, detail });
   }
 
-  /** Returns the relation that the contract allows under this name. */
+  /** Returns the relation that the contract allows under this name. Naming it asks for it, and for its parent. */
   relation(name: string): string {
     const relation = toRelation(name);
-    this.#hasBenefits ||= relation === 'benefit';
+    this.ask([relation, ...allRelations.filter((parent) => listChildren(parent).includes(relation))]);
     return relation;
   }
 
-  /** Notes that a part of the search has results only if benefits are among the hits. */
-  needBenefits(at: string): void {
-    this.#ofBenefits.push(at);
+  /** Lets objects of these relations be hits. */
+  ask(relations: readonly string[]): void {
+    for (const relation of relations) this.#asked.add(relation);
+  }
+
+  /** Notes that a part of the search has results only if one of these relations, if any, is among the hits. */
+  need(at: string, relations: readonly string[]): void {
+    if (relations.length > 0) this.#needs.push({ at, relations });
   }
 
   /**
-   * Restricts the outermost query. Benefits are hits only if the search names their relation or asks for them otherwise.
-   * If hits need children, none is a benefit anyway, and the search is faster without them.
+   * Restricts the outermost query. Later relations are hits only if the search asks for them. If hits need children, the
+   * search is faster without those that have none.
    */
   scopeHits(query: Query): Query {
-    const wanted = this.#hasBenefits ? 'all' : findWantedBenefits(query);
-    const hasBenefits = wanted === 'all' || wanted.length > 0;
-    if (hasBenefits && !needsChildren(query)) {
-      if (wanted === 'all') return this.scope(query);
-      return this.scope({ bool: { must: [query], filter: [anyOf([withoutBenefits, ...wanted])] } });
-    }
-    const detail =
-      'needs benefits, which are not among the hits: add {"term":{"relation":"benefit"}} to the query';
-    if (!hasBenefits) for (const at of this.#ofBenefits) this.fault(at, detail);
+    this.ask(listAsked(query));
+    const identifying = listIdentifying(query);
+    if (identifying.length === 0) this.#checkNeeds();
+    const isOfParents = needsChildren(query);
+    const isHit = (relation: string) =>
+      !isLater(relation) ||
+      (this.#asked.has(relation) && (!isOfParents || listChildren(relation).length > 0));
+    if (allRelations.every(isHit)) return this.scope(query);
+    const hits: Query = { terms: { relation: allRelations.filter(isHit) } };
+    if (identifying.length > 0 && !isOfParents)
+      return this.scope({ bool: { must: [query], filter: [anyOf([hits, ...identifying])] } });
     // Elasticsearch caches the two as one clause. A term that most documents have is slow, and never cached.
-    const filter = [...(this.visible === undefined ? [] : [this.visible]), withoutBenefits];
+    const filter = [...(this.visible === undefined ? [] : [this.visible]), hits];
     return { bool: { must: [query], filter: [{ bool: { filter } }] } };
+  }
+
+  #checkNeeds(): void {
+    for (const { at, relations } of this.#needs) {
+      if (relations.some((relation) => this.#asked.has(relation))) continue;
+      const [relation = ''] = relations;
+      const clause = JSON.stringify({ term: { relation } });
+      this.fault(
+        at,
+        `needs ${toProperty(relation)}, which are not among the hits: add ${clause} to the query`,
+      );
+    }
   }
 
   /** Restricts a query to visible documents, without changing scores. */

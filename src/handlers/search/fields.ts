@@ -44,17 +44,20 @@ export const parentFields: ReadonlyMap<string, string> = new Map(
 /** The fields that identify a hit, whatever `_source` selects. */
 export const identityFields = ['planId', 'revision', '_org', joinField, ...new Set(parentFields.values())];
 
-const otherFields = new Set(
-  listFields(tree).flatMap(([relation, name]) => (relation === 'benefit' ? [] : [name])),
-);
-const benefitFields = new Set(
-  listFields(tree)
-    .map(([, name]) => name)
-    .filter((name) => !otherFields.has(name)),
-);
+const usesOfFields = Map.groupBy(listFields(tree), ([, name]) => name);
 
-/** Whether only benefits have the field. */
-export const isOnlyOfBenefits = (field: string): boolean => benefitFields.has(field);
+/** Returns the relations that have a field of the contract. */
+export const listRelationsWith = (field: string): string[] =>
+  usesOfFields.get(field)?.map(([relation]) => relation) ?? [];
+
+const childRelations: ReadonlyMap<string, readonly string[]> = new Map(Object.entries(relations));
+
+export const listChildren = (relation: string): readonly string[] => childRelations.get(relation) ?? [];
+
+const holders = new Map(aliasesIn(tree).map(([property, relation]) => [relation, property]));
+
+/** Returns the property that holds the objects of a relation, such as `benefits`. */
+export const toProperty = (relation: string): string => holders.get(relation) ?? relation;
 
 /** Returns where the index has a field's values. Those of `attributes.NAME` are in `attributes`, after `NAME:`. */
 export function toIndexed(name: string): { readonly field: string; readonly prefix: string } {

@@ -145,9 +145,9 @@ function toTerm(to: Compilation, field: string, given: Value, options: Options, 
 /** Checks an exact value, and returns it as the index has it. */
 function toIndexedValue(to: Compilation, field: string, given: Value, at: string): Value {
   checkNumber(to, field, given, at);
-  // The type of benefits is also the name of their relation.
-  if (field === 'relation' || (field === 'objectType' && given === 'benefit'))
-    return to.relation(String(given));
+  if (field === 'relation') return to.relation(String(given));
+  // A later relation is named like the type of its objects.
+  if (field === 'objectType') to.ask([String(given)]);
   const { prefix } = toIndexed(field);
   return prefix === '' ? given : prefix + given;
 }

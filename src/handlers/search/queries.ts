@@ -1,6 +1,8 @@
 import type { Query, QueryInnerHits } from '../../es/client.ts';
 import { type Compilation, member, type Schemas, searchBounds } from './compilation.ts';
+import { listChildren } from './fields.ts';
 import { measureHit } from './hit-size.ts';
+import { isLater } from './later-relations.ts';
 import {
   compileExists,
   compileFuzzy,
@@ -105,6 +107,7 @@ function compileHasParent(to: Compilation, clause: Schemas['HasParentClause'], p
   const { score = false, inner_hits } = clause;
   checkBoost(to, clause, place, score);
   const parent_type = to.relation(clause.parent_type);
+  if (isLater(parent_type)) to.ask(listChildren(parent_type));
   return {
     has_parent: {
       parent_type,

@@ -1,12 +1,34 @@
-/** Benefits are hits only if a search asks for them: clients that were written before there were any know no such hits. */
+/**
+ * Objects of the relations that were added after the first release, such as benefits, are hits only if a search asks for
+ * them: clients that were written before there were any know no such hits.
+ */
 import type { Query } from '../../es/client.ts';
-import { isOnlyOfBenefits } from './fields.ts';
+import { listRelationsWith } from './fields.ts';
 
-/** Returns `all` if a compiled query asks for a field that only benefits have, or else its clauses on IDs and types. */
-export function findWantedBenefits(query: Query): 'all' | Query[] {
-  const leaves = listLeaves(query);
-  if (leaves.flatMap(listFields).some(isOnlyOfBenefits)) return 'all';
-  return leaves.flatMap((leaf) => {
+/** Never add to these. */
+const firstRelations = [
+  'plan',
+  'planCostShare',
+  'linkedPlanService',
+  'linkedService',
+  'planserviceCostShare',
+];
+
+export const isLater = (relation: string): boolean => !firstRelations.includes(relation);
+
+/** Returns the later relations that have a field; none if one of the first has it, too. */
+export function listOwners(field: string): readonly string[] {
+  const relations = listRelationsWith(field);
+  return relations.every(isLater) ? relations : [];
+}
+
+/** Returns the later relations that a compiled query asks for by their fields. */
+export const listAsked = (query: Query): string[] =>
+  listLeaves(query).flatMap(listFields).flatMap(listOwners);
+
+/** Returns the clauses of a compiled query on IDs and types, which ask for just the objects that they match. */
+export function listIdentifying(query: Query): Query[] {
+  return listLeaves(query).flatMap((leaf) => {
     const { ids, multi_match } = leaf;
     const fields = listFields(leaf).filter((field) => identifies(leaf, field));
     if (fields.length === 0 && ids === undefined) return [];
@@ -21,15 +43,20 @@ function identifies({ exists, prefix, term, terms }: Query, field: string): bool
   return (field === '_id' || field === 'objectId') && prefix === undefined;
 }
 
-/** Whether only benefits can match a compiled query, because it requires a field that nothing else has. */
-export function needsBenefits(query: Query): boolean {
+/**
+ * Returns the later relations that alone can match a compiled query, because it requires a field that nothing else has.
+ * Returns none if others can match it.
+ */
+export function listNeeded(query: Query): readonly string[] {
+  const joinAll = (lists: readonly (readonly string[])[]) =>
+    lists.every((list) => list.length > 0) ? lists.flat() : [];
   const fields = listFields(query);
-  if (fields.length > 0) return fields.every(isOnlyOfBenefits);
+  if (fields.length > 0) return joinAll(fields.map(listOwners));
   const { required, choices } = listParts(query);
-  return required.some(needsBenefits) || (choices.length > 0 && choices.every(needsBenefits));
+  return required.map(listNeeded).find((list) => list.length > 0) ?? joinAll(choices.map(listNeeded));
 }
 
-/** Whether only objects with children can match, which benefits are not. */
+/** Whether only objects with children can match. */
 export const needsChildren = (query: Query): boolean =>
   query.has_child !== undefined || listParts(query).required.some(needsChildren);
 
