@@ -1,5 +1,7 @@
 /** Makes the documents of a new plan: an empty one, or copies of all variants of another. */
+import { tree } from '../../../es/generated/tree.ts';
 import { makePlan, present } from '../../../plan/document/make.ts';
+import type { TreeNode } from '../../../plan/document/tree.ts';
 import { findVariantInId, parseObjectId, splitVariant, toObjectId } from '../../../plan/id.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { isVariant } from './columns.ts';
@@ -61,6 +63,38 @@ function moveDay(day: string | undefined, years: number): string | undefined {
   return isEnd ? new Date(Date.UTC(year, 2, 0)).toISOString().slice(0, 10) : year + day.slice(4);
 }
 
+/** How the ID of a copied object ends, where that is not the name of its relation. */
+const endings: Readonly<Record<string, string>> = {
+  planCostShare: 'costs',
+  linkedPlanService: 'service',
+  linkedService: 'name',
+  planserviceCostShare: 'costs',
+};
+
+type Part = Readonly<Record<string, unknown>>;
+
+/** Returns a plan in which every object has an ID that begins with `objectId`, the plan's new one. */
+function renameObjects(plan: Plan, objectId: string): Plan {
+  /** @param place the relations and positions from the plan down to the object */
+  const rename = (node: TreeNode, part: Part, place: readonly string[]): Part => {
+    const children = node.children.flatMap(({ property, node: child }) => {
+      const inner = part[property];
+      if (inner === undefined) return [];
+      const below = [...place, endings[child.relation] ?? child.relation];
+      const renamed = Array.isArray(inner)
+        ? inner.map((item, at) => rename(child, item, [...below, `${at + 1}`]))
+        : rename(child, inner as Part, below);
+      return [[property, renamed]];
+    });
+    const id = String(part[node.id]);
+    const isPrefixed = `${id}:`.startsWith(`${plan.objectId}:`);
+    const ending = isPrefixed ? id.slice(plan.objectId.length) : `:${place.join('-')}`;
+    return { ...part, ...Object.fromEntries(children), [node.id]: objectId + ending };
+  };
+  // Only IDs have changed.
+  return rename(tree, plan, []) as Plan;
+}
+
 /** Copies one variant. Its dates move with the year, and it no longer claims to come from a file. */
 export function copyPlan(plan: Plan, name: PlanName, today: string): Plan {
   const { planYear } = name;
@@ -68,33 +102,17 @@ export function copyPlan(plan: Plan, name: PlanName, today: string): Plan {
     ? `${splitVariant(name.id).standardId}-${findVariantInId(plan.objectId)}`
     : name.id;
   const objectId = toId(plan._org, { id, planYear });
-  const rename = <Part extends { readonly objectId: string }>(part: Part, ending: string): Part => ({
-    ...part,
-    objectId:
-      objectId +
-      (part.objectId.startsWith(`${plan.objectId}:`)
-        ? part.objectId.slice(plan.objectId.length)
-        : `:${ending}`),
-  });
   const years = planYear === undefined ? 0 : planYear - (plan.planYear ?? planYear);
   const move = ({ validFrom, validTo }: Pick<Plan, 'validFrom' | 'validTo'>) =>
     present({ validFrom: moveDay(validFrom, years), validTo: moveDay(validTo, years) });
   const { source, hiosPlanId, ...attributes } = plan.attributes ?? {};
   return {
-    ...plan,
+    ...renameObjects(plan, objectId),
     ...move(plan),
-    objectId,
     creationDate: today,
-    planCostShares: rename(plan.planCostShares, 'costs'),
-    linkedPlanServices: plan.linkedPlanServices.map((service, at) => ({
-      ...rename(service, `service-${at + 1}`),
-      linkedService: rename(service.linkedService, `service-${at + 1}-name`),
-      planserviceCostShares: rename(service.planserviceCostShares, `service-${at + 1}-costs`),
-    })),
     ...present({
       planYear,
       attributes: plan.attributes && { ...attributes, ...(hiosPlanId !== undefined && { hiosPlanId: id }) },
-      benefits: plan.benefits?.map((benefit, at) => rename(benefit, `benefit-${at + 1}`)),
       premiums: plan.premiums?.map((premium) => ({ ...premium, ...move(premium) })),
     }),
   };
