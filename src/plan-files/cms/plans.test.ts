@@ -483,3 +483,12 @@ test('links the provider directory of the right market, and keeps it without the
   const [stated] = await readStated(files.map((text) => new File([text], 'file.csv')));
   expect(mergeStated(stated, stored).plan?.documents).toEqual(stored?.documents);
 });
+
+test('keeps properties and children that the files know nothing about, but not what they leave out', async () => {
+  const files = [toTable(plan), toTable(benefit)];
+  const [imported] = (await convert(...files)).plans;
+  const own = { starRating: 4, riders: [{ objectId: 'dental', monthlyFee: 12 }] };
+  const [stated] = await readStated(files.map((text) => new File([text], 'file.csv')));
+  const stored = { ...imported, ...own, offeredTo: 'children' };
+  expect(mergeStated(stated, stored).plan).toEqual({ ...imported, ...own });
+});
