@@ -7,6 +7,18 @@ info:
     Planbase stores each benefit plan as one JSON document: the plan, its cost sharing, and the services it covers. A
     successful write is durable, and searchable within about a second.
 
+    **Try it** on an instance that `./dev up` has started. Click Authorize and sign in under any name. Then open each of
+    these operations, click Try it out, and click Execute:
+
+    1. **Create** the plan `maple-silver` with `createPlan`.
+    2. **Change** one of its copays with `patchPlan`. Its example sends `If-Match: *`, which skips the check described
+       below.
+    3. **Search** with `searchPlans`. Its example "Plans with a physical for $20" finds the changed plan.
+    4. **Quote** the plans of a fictional market for a family in Houston with `createQuote`.
+
+    The other examples work from top to bottom, and say when they need a value from an earlier response. For those under
+    `operations`, check Operator when you sign in. The examples really write, so do not run them on your own plans.
+
     **Concurrency.** `PUT`, `PATCH` and `DELETE` require the plan's current `ETag` in `If-Match`, so you cannot
     overwrite a change that you have not seen.
 
@@ -311,8 +323,7 @@ paths:
         409 `object-owned`. That includes services, even if other plans cover the same ones, so prefix the IDs in a plan
         with the plan's own ID, as in `example.com:P-100:2026:eye-exam`. To identify the same service across plans, use
         the benefit's `code`. The new plan becomes searchable within about a second; send `Prefer: wait=5` to wait for
-        that. To try the example on a development instance, delete the existing example plan first (`deletePlan` with
-        `If-Match: *`).
+        that.
       security:
         - oauth: ['plans:write']
       parameters:
@@ -332,6 +343,20 @@ paths:
         content:
           application/json:
             schema: { $ref: '#/components/schemas/Plan' }
+            example:
+              objectId: maple-silver
+              objectType: plan
+              _org: example.com
+              planName: Maple Silver 2000
+              planType: HMO
+              creationDate: '2026-12-01'
+              planCostShares: { objectId: 'maple-silver:costs', objectType: membercostshare, _org: example.com, deductible: 2000, copay: 30 }
+              linkedPlanServices: &mapleServices
+                - objectId: maple-silver:physical
+                  objectType: planservice
+                  _org: example.com
+                  linkedService: { objectId: 'maple-silver:physical:service', objectType: service, _org: example.com, name: Sports physical }
+                  planserviceCostShares: { objectId: 'maple-silver:physical:costs', objectType: membercostshare, _org: example.com, deductible: 0, copay: 30 }
       responses:
         '200':
           description: The plan is valid and was not written. Only with `isDryRun=true`.
@@ -596,6 +621,17 @@ paths:
               plan:
                 summary: A plan by its ID
                 value: { query: { match: { _id: 12xvxc345ssdsds-508 } } }
+              physical:
+                summary: Plans with a physical for $20
+                value:
+                  query:
+                    has_child:
+                      type: linkedPlanService
+                      query:
+                        bool:
+                          must:
+                            - has_child: { type: linkedService, query: { match: { name: physical } } }
+                            - has_child: { type: planserviceCostShare, query: { term: { copay: 20 } } }
               children:
                 summary: All children of a plan
                 value: { query: { has_parent: { parent_type: plan, query: { term: { _id: 12xvxc345ssdsds-508 } } } } }
@@ -702,6 +738,9 @@ paths:
         If you get no response, retry; these preconditions keep the request from being applied twice. With an
         `Idempotency-Key`, the retry returns the original response. Without one, a 412 may mean that the first request
         succeeded, so read the plan to check.
+
+
+        To try the example, take the `ETag` from `getPlan`, with its quotes, as `If-Match`.
       security:
         - oauth: ['plans:write']
       parameters:
@@ -717,6 +756,15 @@ paths:
         content:
           application/json:
             schema: { $ref: '#/components/schemas/Plan' }
+            example:
+              objectId: maple-silver
+              objectType: plan
+              _org: example.com
+              planName: Maple Silver 2500
+              planType: HMO
+              creationDate: '2026-12-01'
+              planCostShares: { objectId: 'maple-silver:costs', objectType: membercostshare, _org: example.com, deductible: 2500, copay: 30 }
+              linkedPlanServices: *mapleServices
       responses:
         '200':
           description: Replaced. Returns the plan as stored.
@@ -806,16 +854,16 @@ paths:
                 summary: Change the copay of one service
                 value:
                   linkedPlanServices:
-                    - objectId: 27283xvx9asdff-504
+                    - objectId: maple-silver:physical
                       planserviceCostShares: { copay: 20 }
               addService:
                 summary: Add a service
                 value:
                   linkedPlanServices:
-                    - linkedService: { _org: example.com, objectId: 12xvxc345ssdsds-508:eye-exam:service, objectType: service, name: Eye exam }
-                      planserviceCostShares: { deductible: 0, _org: example.com, copay: 15, objectId: 12xvxc345ssdsds-508:eye-exam:costs, objectType: membercostshare }
+                    - linkedService: { _org: example.com, objectId: maple-silver:eye-exam:service, objectType: service, name: Eye exam }
+                      planserviceCostShares: { deductible: 0, _org: example.com, copay: 15, objectId: maple-silver:eye-exam:costs, objectType: membercostshare }
                       _org: example.com
-                      objectId: 12xvxc345ssdsds-508:eye-exam
+                      objectId: maple-silver:eye-exam
                       objectType: planservice
           application/merge-patch+json:
             schema: { $ref: '#/components/schemas/MergePatch' }
@@ -823,8 +871,8 @@ paths:
             schema: { $ref: '#/components/schemas/JsonPatch' }
             examples:
               removeService:
-                summary: Remove the first service
-                value: [{ op: remove, path: /linkedPlanServices/0 }]
+                summary: Remove the second service
+                value: [{ op: remove, path: /linkedPlanServices/1 }]
       responses:
         '200':
           description: Updated. Returns the whole plan.
@@ -886,33 +934,6 @@ paths:
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
-
-  /v1/plans/{objectId}/indexing:
-    parameters:
-      - $ref: '#/components/parameters/PlanId'
-    get:
-      operationId: getIndexing
-      tags: [plans]
-      summary: Get the indexing status of a plan
-      description: >-
-        Reports whether the plan's latest write is searchable, and when it reached each stage. Also works for a recently
-        deleted plan, until it has been removed from the index.
-      security:
-        - oauth: ['plans:read']
-      responses:
-        '200':
-          description: The indexing status.
-          content:
-            application/json:
-              schema: { $ref: '#/components/schemas/Indexing' }
-        '400': { $ref: '#/components/responses/Malformed' }
-        '401': { $ref: '#/components/responses/Unauthenticated' }
-        '403': { $ref: '#/components/responses/Forbidden' }
-        '404': { $ref: '#/components/responses/NotFound' }
-        '406': { $ref: '#/components/responses/NotAcceptable' }
-        '429': { $ref: '#/components/responses/TooManyRequests' }
-        '431': { $ref: '#/components/responses/HeadTooLarge' }
-        '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/plans/{objectId}/revisions:
     parameters:
@@ -990,6 +1011,9 @@ paths:
         - If later revisions changed the same values, the response is 409 `undo-conflict`, and `errors` lists them.
         - Undoing a deletion restores the plan. Omit `If-Match`, because there is no current plan.
         - Undoing the plan's creation returns 409 `undo-conflict`. Delete the plan instead.
+
+        After the example of `deletePlan`, the plan's newest revision is its deletion, so undoing it restores the plan
+        for the next examples.
       security:
         - oauth: ['plans:read', 'plans:write']
       parameters:
@@ -1038,7 +1062,7 @@ paths:
       parameters:
         - name: from
           in: query
-          description: The earlier revision. By default, the one before `to`.
+          description: The earlier revision. By default, the one before `to`. To try it, take the last `revision` from `listRevisions`.
           schema: { $ref: '#/components/schemas/RevisionNumber' }
         - name: to
           in: query
@@ -1085,6 +1109,33 @@ paths:
           content:
             application/json:
               schema: { $ref: '#/components/schemas/Findings' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+
+  /v1/plans/{objectId}/indexing:
+    parameters:
+      - $ref: '#/components/parameters/PlanId'
+    get:
+      operationId: getIndexing
+      tags: [plans]
+      summary: Get the indexing status of a plan
+      description: >-
+        Reports whether the plan's latest write is searchable, and when it reached each stage. Also works for a recently
+        deleted plan, until it has been removed from the index.
+      security:
+        - oauth: ['plans:read']
+      responses:
+        '200':
+          description: The indexing status.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Indexing' }
         '400': { $ref: '#/components/responses/Malformed' }
         '401': { $ref: '#/components/responses/Unauthenticated' }
         '403': { $ref: '#/components/responses/Forbidden' }
@@ -1333,6 +1384,7 @@ paths:
         content:
           application/json:
             schema: { $ref: '#/components/schemas/MarketDeclaration' }
+            example: { sources: [{ source: { publisher: Example Exchange, landscape: unchecked } }] }
       responses:
         '204':
           description: Stored.
@@ -1454,27 +1506,6 @@ paths:
         in: query
         description: The organization. Defaults to the token's organization.
         schema: { $ref: '#/components/schemas/Org' }
-    get:
-      operationId: getDrugLists
-      tags: [plans]
-      summary: Get an insurer's drug lists
-      description: Returns the drug lists (formularies) of an insurer's plans in a state and plan year.
-      security:
-        - oauth: ['plans:read']
-      responses:
-        '200':
-          description: The lists.
-          content:
-            application/json:
-              schema: { $ref: '#/components/schemas/DrugLists' }
-        '400': { $ref: '#/components/responses/Malformed' }
-        '401': { $ref: '#/components/responses/Unauthenticated' }
-        '403': { $ref: '#/components/responses/Forbidden' }
-        '404': { $ref: '#/components/responses/NotFound' }
-        '406': { $ref: '#/components/responses/NotAcceptable' }
-        '429': { $ref: '#/components/responses/TooManyRequests' }
-        '431': { $ref: '#/components/responses/HeadTooLarge' }
-        '503': { $ref: '#/components/responses/Unavailable' }
     put:
       operationId: replaceDrugLists
       tags: [plans]
@@ -1510,6 +1541,27 @@ paths:
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '431': { $ref: '#/components/responses/HeadTooLarge' }
         '503': { $ref: '#/components/responses/UnavailableOrUnknown' }
+    get:
+      operationId: getDrugLists
+      tags: [plans]
+      summary: Get an insurer's drug lists
+      description: Returns the drug lists (formularies) of an insurer's plans in a state and plan year.
+      security:
+        - oauth: ['plans:read']
+      responses:
+        '200':
+          description: The lists.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/DrugLists' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '401': { $ref: '#/components/responses/Unauthenticated' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NotFound' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '431': { $ref: '#/components/responses/HeadTooLarge' }
+        '503': { $ref: '#/components/responses/Unavailable' }
 
   /v1/drug-names:
     parameters:
@@ -1569,7 +1621,9 @@ paths:
       operationId: replaceDrugNames
       tags: [plans]
       summary: Replace the names of all drugs
-      description: To remove them, send no `items`. The `import` command converts a release of RxTerms to this form.
+      description: >-
+        To remove them, send no `items`. The `import` command converts a release of RxTerms to this form. The example
+        leaves only one drug, so save the response of `getDrugNames` first if you want the others back.
       security:
         - oauth: ['plans:write']
       requestBody:
@@ -1889,7 +1943,7 @@ paths:
         - name: rebuildId
           in: path
           required: true
-          description: The ID that `startRebuild` returned.
+          description: The `rebuildId` from `startRebuild`.
           schema: { $ref: '#/components/schemas/RebuildId' }
       responses:
         '200':
@@ -1965,6 +2019,8 @@ paths:
                 - $ref: '#/components/schemas/Plan'
                 - $ref: '#/components/schemas/PlanAtRevision'
                 - $ref: '#/components/schemas/PlanDeletion'
+            example: |
+              {"objectId":"cedar-bronze","objectType":"plan","_org":"example.com","planType":"EPO","creationDate":"2026-12-01","linkedPlanServices":[],"planCostShares":{"objectId":"cedar-bronze:costs","objectType":"membercostshare","_org":"example.com","deductible":7000,"copay":50}}
       responses:
         '200':
           description: One result per line.
@@ -2117,8 +2173,9 @@ components:
       name: objectId
       in: path
       required: true
-      description: The plan's `objectId`, percent-encoded.
+      description: The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
       schema: { $ref: '#/components/schemas/ObjectId' }
+      example: maple-silver
     ObjectId:
       name: objectId
       in: path
@@ -2129,13 +2186,13 @@ components:
       name: revision
       in: path
       required: true
-      description: The revision number.
+      description: The revision number. To try it, take the first `revision` from `listRevisions`.
       schema: { $ref: '#/components/schemas/RevisionNumber' }
     DeadLetterId:
       name: deadLetterId
       in: path
       required: true
-      description: The ID of the dead letter.
+      description: A `deadLetterId` from `listDeadLetters`. A healthy instance has none.
       schema: { $ref: '#/components/schemas/DeadLetterId' }
     DeadLetterQueue:
       name: queue
@@ -2277,6 +2334,7 @@ components:
         The `ETag` of the plan as you read it, a list of entity tags, or `*` for any. If the plan's current `ETag` does
         not match, the request returns 412. Without this header, it returns 428.
       schema: { $ref: '#/components/schemas/EntityTags' }
+      example: '*'
     IfNoneMatch:
       name: If-None-Match
       in: header
@@ -3044,23 +3102,27 @@ components:
       x-pattern-words: must not contain control characters or unpaired surrogates
     PlanObject:
       description: Any object in a plan.
+      x-index-objects: all
       anyOf:
-        - $ref: '#/components/schemas/Plan'
-        - $ref: '#/components/schemas/PlanService'
-        - $ref: '#/components/schemas/Service'
-        - $ref: '#/components/schemas/MemberCostShare'
-        - $ref: '#/components/schemas/Benefit'
+        - { $ref: '#/components/schemas/Plan' }
+        - { $ref: '#/components/schemas/PlanService' }
+        - { $ref: '#/components/schemas/Service' }
+        - { $ref: '#/components/schemas/MemberCostShare' }
+        - { $ref: '#/components/schemas/Benefit' }
     PlanMerge:
       type: object
-      description: A partial plan. Objects are matched by `objectId`.
+      description: A partial plan. Objects are matched by `objectId`. For a typed client, `PartialPlan` has its properties.
       additionalProperties: true
-      example: { objectId: 12xvxc345ssdsds-508, planType: outOfNetwork }
+      example: { objectId: maple-silver, planType: PPO }
     MergePatch:
       type: object
-      description: JSON Merge Patch (RFC 7396). Null removes a property. A list replaces the entire stored list.
+      description: >-
+        JSON Merge Patch (RFC 7396). Null removes a property. A list replaces the entire stored list. For a typed client,
+        `PlanMergePatch` has its properties at every level.
       additionalProperties: true
       example: { planType: outOfNetwork }
       # Only the types, which clients need. Whether the result is a valid plan, `Plan` decides.
+      x-index-shallow-patch: { except: [_org, objectId, objectType], maxItems: 1000 }
       properties:
         planType: { type: [string, 'null'] }
         creationDate: { type: [string, 'null'] }
@@ -5193,42 +5255,43 @@ components:
       x-index-properties:
         { also: { _id: MatchWhole, planId: MatchWhole, attributes: MatchWhole }, keyword: MatchWhole, text: MatchWords, number: MatchNumber,
           date: MatchDate, boolean: MatchFlag }
-      properties: { _id: { $ref: '#/components/schemas/MatchWhole' },
-          planId: { $ref: '#/components/schemas/MatchWhole' },
-          attributes: { $ref: '#/components/schemas/MatchWhole' },
-          _org: { $ref: '#/components/schemas/MatchWhole' },
-          objectId: { $ref: '#/components/schemas/MatchWhole' },
-          objectType: { $ref: '#/components/schemas/MatchWhole' },
-          planType: { $ref: '#/components/schemas/MatchWhole' },
-          creationDate: { $ref: '#/components/schemas/MatchDate' },
-          planName: { $ref: '#/components/schemas/MatchWords' },
-          planName.keyword: { $ref: '#/components/schemas/MatchWhole' },
-          issuer: { $ref: '#/components/schemas/MatchWhole' },
-          planYear: { $ref: '#/components/schemas/MatchNumber' },
-          validFrom: { $ref: '#/components/schemas/MatchDate' },
-          validTo: { $ref: '#/components/schemas/MatchDate' },
-          state: { $ref: '#/components/schemas/MatchWhole' },
-          market: { $ref: '#/components/schemas/MatchWhole' },
-          metalLevel: { $ref: '#/components/schemas/MatchWhole' },
-          birthCost: { $ref: '#/components/schemas/MatchNumber' },
-          diabetesCost: { $ref: '#/components/schemas/MatchNumber' },
-          fractureCost: { $ref: '#/components/schemas/MatchNumber' },
-          deductible: { $ref: '#/components/schemas/MatchNumber' },
-          copay: { $ref: '#/components/schemas/MatchNumber' },
-          familyDeductible: { $ref: '#/components/schemas/MatchNumber' },
-          drugDeductible: { $ref: '#/components/schemas/MatchNumber' },
-          familyDrugDeductible: { $ref: '#/components/schemas/MatchNumber' },
-          outOfPocketLimit: { $ref: '#/components/schemas/MatchNumber' },
-          familyOutOfPocketLimit: { $ref: '#/components/schemas/MatchNumber' },
-          familyDeductiblePerPerson: { $ref: '#/components/schemas/MatchNumber' },
-          familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/MatchNumber' },
-          familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/MatchNumber' },
-          name: { $ref: '#/components/schemas/MatchWords' },
-          name.keyword: { $ref: '#/components/schemas/MatchWhole' },
-          code: { $ref: '#/components/schemas/MatchWhole' },
-          covered: { $ref: '#/components/schemas/MatchFlag' },
-          coinsurance: { $ref: '#/components/schemas/MatchNumber' },
-          deductibleApplies: { $ref: '#/components/schemas/MatchWhole' } }
+      properties:
+        _id: { $ref: '#/components/schemas/MatchWhole' }
+        planId: { $ref: '#/components/schemas/MatchWhole' }
+        attributes: { $ref: '#/components/schemas/MatchWhole' }
+        _org: { $ref: '#/components/schemas/MatchWhole' }
+        objectId: { $ref: '#/components/schemas/MatchWhole' }
+        objectType: { $ref: '#/components/schemas/MatchWhole' }
+        planType: { $ref: '#/components/schemas/MatchWhole' }
+        creationDate: { $ref: '#/components/schemas/MatchDate' }
+        planName: { $ref: '#/components/schemas/MatchWords' }
+        planName.keyword: { $ref: '#/components/schemas/MatchWhole' }
+        issuer: { $ref: '#/components/schemas/MatchWhole' }
+        planYear: { $ref: '#/components/schemas/MatchNumber' }
+        validFrom: { $ref: '#/components/schemas/MatchDate' }
+        validTo: { $ref: '#/components/schemas/MatchDate' }
+        state: { $ref: '#/components/schemas/MatchWhole' }
+        market: { $ref: '#/components/schemas/MatchWhole' }
+        metalLevel: { $ref: '#/components/schemas/MatchWhole' }
+        birthCost: { $ref: '#/components/schemas/MatchNumber' }
+        diabetesCost: { $ref: '#/components/schemas/MatchNumber' }
+        fractureCost: { $ref: '#/components/schemas/MatchNumber' }
+        deductible: { $ref: '#/components/schemas/MatchNumber' }
+        copay: { $ref: '#/components/schemas/MatchNumber' }
+        familyDeductible: { $ref: '#/components/schemas/MatchNumber' }
+        drugDeductible: { $ref: '#/components/schemas/MatchNumber' }
+        familyDrugDeductible: { $ref: '#/components/schemas/MatchNumber' }
+        outOfPocketLimit: { $ref: '#/components/schemas/MatchNumber' }
+        familyOutOfPocketLimit: { $ref: '#/components/schemas/MatchNumber' }
+        familyDeductiblePerPerson: { $ref: '#/components/schemas/MatchNumber' }
+        familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/MatchNumber' }
+        familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/MatchNumber' }
+        name: { $ref: '#/components/schemas/MatchWords' }
+        name.keyword: { $ref: '#/components/schemas/MatchWhole' }
+        code: { $ref: '#/components/schemas/MatchWhole' }
+        covered: { $ref: '#/components/schemas/MatchFlag' }
+        coinsurance: { $ref: '#/components/schemas/MatchNumber' }
+        deductibleApplies: { $ref: '#/components/schemas/MatchWhole' }
     MatchWords:
       anyOf:
         - { title: a string, type: string, minLength: 1, maxLength: 1000, pattern: '^[^\uD800-\uDFFF]*$' }
@@ -5296,8 +5359,9 @@ components:
       minProperties: 1
       maxProperties: 1
       x-index-properties: { text: MatchPhrase }
-      properties: { planName: { $ref: '#/components/schemas/MatchPhrase' },
-          name: { $ref: '#/components/schemas/MatchPhrase' } }
+      properties:
+        planName: { $ref: '#/components/schemas/MatchPhrase' }
+        name: { $ref: '#/components/schemas/MatchPhrase' }
     MatchPhrase:
       anyOf:
         - { title: a string, type: string, minLength: 1, maxLength: 1000, pattern: '^[^\uD800-\uDFFF]*$' }
@@ -5342,42 +5406,43 @@ components:
       x-index-properties:
         { also: { _id: TermText, planId: TermText, attributes: TermText, relation: TermRelation, revision: TermNumber }, keyword: TermText,
           number: TermNumber, date: TermDate, boolean: TermFlag }
-      properties: { _id: { $ref: '#/components/schemas/TermText' },
-          planId: { $ref: '#/components/schemas/TermText' },
-          attributes: { $ref: '#/components/schemas/TermText' },
-          relation: { $ref: '#/components/schemas/TermRelation' },
-          revision: { $ref: '#/components/schemas/TermNumber' },
-          _org: { $ref: '#/components/schemas/TermText' },
-          objectId: { $ref: '#/components/schemas/TermText' },
-          objectType: { $ref: '#/components/schemas/TermText' },
-          planType: { $ref: '#/components/schemas/TermText' },
-          creationDate: { $ref: '#/components/schemas/TermDate' },
-          planName.keyword: { $ref: '#/components/schemas/TermText' },
-          issuer: { $ref: '#/components/schemas/TermText' },
-          planYear: { $ref: '#/components/schemas/TermNumber' },
-          validFrom: { $ref: '#/components/schemas/TermDate' },
-          validTo: { $ref: '#/components/schemas/TermDate' },
-          state: { $ref: '#/components/schemas/TermText' },
-          market: { $ref: '#/components/schemas/TermText' },
-          metalLevel: { $ref: '#/components/schemas/TermText' },
-          birthCost: { $ref: '#/components/schemas/TermNumber' },
-          diabetesCost: { $ref: '#/components/schemas/TermNumber' },
-          fractureCost: { $ref: '#/components/schemas/TermNumber' },
-          deductible: { $ref: '#/components/schemas/TermNumber' },
-          copay: { $ref: '#/components/schemas/TermNumber' },
-          familyDeductible: { $ref: '#/components/schemas/TermNumber' },
-          drugDeductible: { $ref: '#/components/schemas/TermNumber' },
-          familyDrugDeductible: { $ref: '#/components/schemas/TermNumber' },
-          outOfPocketLimit: { $ref: '#/components/schemas/TermNumber' },
-          familyOutOfPocketLimit: { $ref: '#/components/schemas/TermNumber' },
-          familyDeductiblePerPerson: { $ref: '#/components/schemas/TermNumber' },
-          familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/TermNumber' },
-          familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/TermNumber' },
-          name.keyword: { $ref: '#/components/schemas/TermText' },
-          code: { $ref: '#/components/schemas/TermText' },
-          covered: { $ref: '#/components/schemas/TermFlag' },
-          coinsurance: { $ref: '#/components/schemas/TermNumber' },
-          deductibleApplies: { $ref: '#/components/schemas/TermText' } }
+      properties:
+        _id: { $ref: '#/components/schemas/TermText' }
+        planId: { $ref: '#/components/schemas/TermText' }
+        attributes: { $ref: '#/components/schemas/TermText' }
+        relation: { $ref: '#/components/schemas/TermRelation' }
+        revision: { $ref: '#/components/schemas/TermNumber' }
+        _org: { $ref: '#/components/schemas/TermText' }
+        objectId: { $ref: '#/components/schemas/TermText' }
+        objectType: { $ref: '#/components/schemas/TermText' }
+        planType: { $ref: '#/components/schemas/TermText' }
+        creationDate: { $ref: '#/components/schemas/TermDate' }
+        planName.keyword: { $ref: '#/components/schemas/TermText' }
+        issuer: { $ref: '#/components/schemas/TermText' }
+        planYear: { $ref: '#/components/schemas/TermNumber' }
+        validFrom: { $ref: '#/components/schemas/TermDate' }
+        validTo: { $ref: '#/components/schemas/TermDate' }
+        state: { $ref: '#/components/schemas/TermText' }
+        market: { $ref: '#/components/schemas/TermText' }
+        metalLevel: { $ref: '#/components/schemas/TermText' }
+        birthCost: { $ref: '#/components/schemas/TermNumber' }
+        diabetesCost: { $ref: '#/components/schemas/TermNumber' }
+        fractureCost: { $ref: '#/components/schemas/TermNumber' }
+        deductible: { $ref: '#/components/schemas/TermNumber' }
+        copay: { $ref: '#/components/schemas/TermNumber' }
+        familyDeductible: { $ref: '#/components/schemas/TermNumber' }
+        drugDeductible: { $ref: '#/components/schemas/TermNumber' }
+        familyDrugDeductible: { $ref: '#/components/schemas/TermNumber' }
+        outOfPocketLimit: { $ref: '#/components/schemas/TermNumber' }
+        familyOutOfPocketLimit: { $ref: '#/components/schemas/TermNumber' }
+        familyDeductiblePerPerson: { $ref: '#/components/schemas/TermNumber' }
+        familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/TermNumber' }
+        familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/TermNumber' }
+        name.keyword: { $ref: '#/components/schemas/TermText' }
+        code: { $ref: '#/components/schemas/TermText' }
+        covered: { $ref: '#/components/schemas/TermFlag' }
+        coinsurance: { $ref: '#/components/schemas/TermNumber' }
+        deductibleApplies: { $ref: '#/components/schemas/TermText' }
     TermText:
       anyOf:
         - { title: a string, type: string, minLength: 1, maxLength: 1000, pattern: '^[^\uD800-\uDFFF]*$' }
@@ -5446,39 +5511,40 @@ components:
             - { title: a list of numbers, $ref: '#/components/schemas/TermsNumber' }
       x-index-properties:
         { also: { _id: TermsText, planId: TermsText, attributes: TermsText }, keyword: TermsText, number: TermsNumber, date: TermsDate }
-      properties: { _id: { $ref: '#/components/schemas/TermsText' },
-          planId: { $ref: '#/components/schemas/TermsText' },
-          attributes: { $ref: '#/components/schemas/TermsText' },
-          _org: { $ref: '#/components/schemas/TermsText' },
-          objectId: { $ref: '#/components/schemas/TermsText' },
-          objectType: { $ref: '#/components/schemas/TermsText' },
-          planType: { $ref: '#/components/schemas/TermsText' },
-          creationDate: { $ref: '#/components/schemas/TermsDate' },
-          planName.keyword: { $ref: '#/components/schemas/TermsText' },
-          issuer: { $ref: '#/components/schemas/TermsText' },
-          planYear: { $ref: '#/components/schemas/TermsNumber' },
-          validFrom: { $ref: '#/components/schemas/TermsDate' },
-          validTo: { $ref: '#/components/schemas/TermsDate' },
-          state: { $ref: '#/components/schemas/TermsText' },
-          market: { $ref: '#/components/schemas/TermsText' },
-          metalLevel: { $ref: '#/components/schemas/TermsText' },
-          birthCost: { $ref: '#/components/schemas/TermsNumber' },
-          diabetesCost: { $ref: '#/components/schemas/TermsNumber' },
-          fractureCost: { $ref: '#/components/schemas/TermsNumber' },
-          deductible: { $ref: '#/components/schemas/TermsNumber' },
-          copay: { $ref: '#/components/schemas/TermsNumber' },
-          familyDeductible: { $ref: '#/components/schemas/TermsNumber' },
-          drugDeductible: { $ref: '#/components/schemas/TermsNumber' },
-          familyDrugDeductible: { $ref: '#/components/schemas/TermsNumber' },
-          outOfPocketLimit: { $ref: '#/components/schemas/TermsNumber' },
-          familyOutOfPocketLimit: { $ref: '#/components/schemas/TermsNumber' },
-          familyDeductiblePerPerson: { $ref: '#/components/schemas/TermsNumber' },
-          familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/TermsNumber' },
-          familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/TermsNumber' },
-          name.keyword: { $ref: '#/components/schemas/TermsText' },
-          code: { $ref: '#/components/schemas/TermsText' },
-          coinsurance: { $ref: '#/components/schemas/TermsNumber' },
-          deductibleApplies: { $ref: '#/components/schemas/TermsText' } }
+      properties:
+        _id: { $ref: '#/components/schemas/TermsText' }
+        planId: { $ref: '#/components/schemas/TermsText' }
+        attributes: { $ref: '#/components/schemas/TermsText' }
+        _org: { $ref: '#/components/schemas/TermsText' }
+        objectId: { $ref: '#/components/schemas/TermsText' }
+        objectType: { $ref: '#/components/schemas/TermsText' }
+        planType: { $ref: '#/components/schemas/TermsText' }
+        creationDate: { $ref: '#/components/schemas/TermsDate' }
+        planName.keyword: { $ref: '#/components/schemas/TermsText' }
+        issuer: { $ref: '#/components/schemas/TermsText' }
+        planYear: { $ref: '#/components/schemas/TermsNumber' }
+        validFrom: { $ref: '#/components/schemas/TermsDate' }
+        validTo: { $ref: '#/components/schemas/TermsDate' }
+        state: { $ref: '#/components/schemas/TermsText' }
+        market: { $ref: '#/components/schemas/TermsText' }
+        metalLevel: { $ref: '#/components/schemas/TermsText' }
+        birthCost: { $ref: '#/components/schemas/TermsNumber' }
+        diabetesCost: { $ref: '#/components/schemas/TermsNumber' }
+        fractureCost: { $ref: '#/components/schemas/TermsNumber' }
+        deductible: { $ref: '#/components/schemas/TermsNumber' }
+        copay: { $ref: '#/components/schemas/TermsNumber' }
+        familyDeductible: { $ref: '#/components/schemas/TermsNumber' }
+        drugDeductible: { $ref: '#/components/schemas/TermsNumber' }
+        familyDrugDeductible: { $ref: '#/components/schemas/TermsNumber' }
+        outOfPocketLimit: { $ref: '#/components/schemas/TermsNumber' }
+        familyOutOfPocketLimit: { $ref: '#/components/schemas/TermsNumber' }
+        familyDeductiblePerPerson: { $ref: '#/components/schemas/TermsNumber' }
+        familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/TermsNumber' }
+        familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/TermsNumber' }
+        name.keyword: { $ref: '#/components/schemas/TermsText' }
+        code: { $ref: '#/components/schemas/TermsText' }
+        coinsurance: { $ref: '#/components/schemas/TermsNumber' }
+        deductibleApplies: { $ref: '#/components/schemas/TermsText' }
     TermsText:
       type: array
       minItems: 1
@@ -5501,25 +5567,26 @@ components:
       minProperties: 1
       maxProperties: 1
       x-index-properties: { also: { revision: RangeNumber }, number: RangeNumber, date: RangeDate }
-      properties: { revision: { $ref: '#/components/schemas/RangeNumber' },
-          creationDate: { $ref: '#/components/schemas/RangeDate' },
-          planYear: { $ref: '#/components/schemas/RangeNumber' },
-          validFrom: { $ref: '#/components/schemas/RangeDate' },
-          validTo: { $ref: '#/components/schemas/RangeDate' },
-          birthCost: { $ref: '#/components/schemas/RangeNumber' },
-          diabetesCost: { $ref: '#/components/schemas/RangeNumber' },
-          fractureCost: { $ref: '#/components/schemas/RangeNumber' },
-          deductible: { $ref: '#/components/schemas/RangeNumber' },
-          copay: { $ref: '#/components/schemas/RangeNumber' },
-          familyDeductible: { $ref: '#/components/schemas/RangeNumber' },
-          drugDeductible: { $ref: '#/components/schemas/RangeNumber' },
-          familyDrugDeductible: { $ref: '#/components/schemas/RangeNumber' },
-          outOfPocketLimit: { $ref: '#/components/schemas/RangeNumber' },
-          familyOutOfPocketLimit: { $ref: '#/components/schemas/RangeNumber' },
-          familyDeductiblePerPerson: { $ref: '#/components/schemas/RangeNumber' },
-          familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/RangeNumber' },
-          familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/RangeNumber' },
-          coinsurance: { $ref: '#/components/schemas/RangeNumber' } }
+      properties:
+        revision: { $ref: '#/components/schemas/RangeNumber' }
+        creationDate: { $ref: '#/components/schemas/RangeDate' }
+        planYear: { $ref: '#/components/schemas/RangeNumber' }
+        validFrom: { $ref: '#/components/schemas/RangeDate' }
+        validTo: { $ref: '#/components/schemas/RangeDate' }
+        birthCost: { $ref: '#/components/schemas/RangeNumber' }
+        diabetesCost: { $ref: '#/components/schemas/RangeNumber' }
+        fractureCost: { $ref: '#/components/schemas/RangeNumber' }
+        deductible: { $ref: '#/components/schemas/RangeNumber' }
+        copay: { $ref: '#/components/schemas/RangeNumber' }
+        familyDeductible: { $ref: '#/components/schemas/RangeNumber' }
+        drugDeductible: { $ref: '#/components/schemas/RangeNumber' }
+        familyDrugDeductible: { $ref: '#/components/schemas/RangeNumber' }
+        outOfPocketLimit: { $ref: '#/components/schemas/RangeNumber' }
+        familyOutOfPocketLimit: { $ref: '#/components/schemas/RangeNumber' }
+        familyDeductiblePerPerson: { $ref: '#/components/schemas/RangeNumber' }
+        familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/RangeNumber' }
+        familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/RangeNumber' }
+        coinsurance: { $ref: '#/components/schemas/RangeNumber' }
     RangeNumber:
       type: object
       description: At least one bound. Use either `gt` or `gte`, and either `lt` or `lte`.
@@ -5561,20 +5628,21 @@ components:
       maxProperties: 1
       patternProperties: { '^attributes\.[A-Za-z][A-Za-z0-9_-]{0,63}$': { $ref: '#/components/schemas/TermText' } }
       x-index-properties: { also: { planId: TermText, attributes: TermText }, keyword: TermText }
-      properties: { planId: { $ref: '#/components/schemas/TermText' },
-          attributes: { $ref: '#/components/schemas/TermText' },
-          _org: { $ref: '#/components/schemas/TermText' },
-          objectId: { $ref: '#/components/schemas/TermText' },
-          objectType: { $ref: '#/components/schemas/TermText' },
-          planType: { $ref: '#/components/schemas/TermText' },
-          planName.keyword: { $ref: '#/components/schemas/TermText' },
-          issuer: { $ref: '#/components/schemas/TermText' },
-          state: { $ref: '#/components/schemas/TermText' },
-          market: { $ref: '#/components/schemas/TermText' },
-          metalLevel: { $ref: '#/components/schemas/TermText' },
-          name.keyword: { $ref: '#/components/schemas/TermText' },
-          code: { $ref: '#/components/schemas/TermText' },
-          deductibleApplies: { $ref: '#/components/schemas/TermText' } }
+      properties:
+        planId: { $ref: '#/components/schemas/TermText' }
+        attributes: { $ref: '#/components/schemas/TermText' }
+        _org: { $ref: '#/components/schemas/TermText' }
+        objectId: { $ref: '#/components/schemas/TermText' }
+        objectType: { $ref: '#/components/schemas/TermText' }
+        planType: { $ref: '#/components/schemas/TermText' }
+        planName.keyword: { $ref: '#/components/schemas/TermText' }
+        issuer: { $ref: '#/components/schemas/TermText' }
+        state: { $ref: '#/components/schemas/TermText' }
+        market: { $ref: '#/components/schemas/TermText' }
+        metalLevel: { $ref: '#/components/schemas/TermText' }
+        name.keyword: { $ref: '#/components/schemas/TermText' }
+        code: { $ref: '#/components/schemas/TermText' }
+        deductibleApplies: { $ref: '#/components/schemas/TermText' }
     WildcardClause:
       type: object
       description: >-
@@ -5585,22 +5653,23 @@ components:
       maxProperties: 1
       patternProperties: { '^attributes\.[A-Za-z][A-Za-z0-9_-]{0,63}$': { $ref: '#/components/schemas/WildcardText' } }
       x-index-properties: { also: { planId: WildcardText, attributes: WildcardText }, keyword: WildcardText, text: WildcardText }
-      properties: { planId: { $ref: '#/components/schemas/WildcardText' },
-          attributes: { $ref: '#/components/schemas/WildcardText' },
-          _org: { $ref: '#/components/schemas/WildcardText' },
-          objectId: { $ref: '#/components/schemas/WildcardText' },
-          objectType: { $ref: '#/components/schemas/WildcardText' },
-          planType: { $ref: '#/components/schemas/WildcardText' },
-          planName: { $ref: '#/components/schemas/WildcardText' },
-          planName.keyword: { $ref: '#/components/schemas/WildcardText' },
-          issuer: { $ref: '#/components/schemas/WildcardText' },
-          state: { $ref: '#/components/schemas/WildcardText' },
-          market: { $ref: '#/components/schemas/WildcardText' },
-          metalLevel: { $ref: '#/components/schemas/WildcardText' },
-          name: { $ref: '#/components/schemas/WildcardText' },
-          name.keyword: { $ref: '#/components/schemas/WildcardText' },
-          code: { $ref: '#/components/schemas/WildcardText' },
-          deductibleApplies: { $ref: '#/components/schemas/WildcardText' } }
+      properties:
+        planId: { $ref: '#/components/schemas/WildcardText' }
+        attributes: { $ref: '#/components/schemas/WildcardText' }
+        _org: { $ref: '#/components/schemas/WildcardText' }
+        objectId: { $ref: '#/components/schemas/WildcardText' }
+        objectType: { $ref: '#/components/schemas/WildcardText' }
+        planType: { $ref: '#/components/schemas/WildcardText' }
+        planName: { $ref: '#/components/schemas/WildcardText' }
+        planName.keyword: { $ref: '#/components/schemas/WildcardText' }
+        issuer: { $ref: '#/components/schemas/WildcardText' }
+        state: { $ref: '#/components/schemas/WildcardText' }
+        market: { $ref: '#/components/schemas/WildcardText' }
+        metalLevel: { $ref: '#/components/schemas/WildcardText' }
+        name: { $ref: '#/components/schemas/WildcardText' }
+        name.keyword: { $ref: '#/components/schemas/WildcardText' }
+        code: { $ref: '#/components/schemas/WildcardText' }
+        deductibleApplies: { $ref: '#/components/schemas/WildcardText' }
     WildcardText:
       anyOf:
         - { title: a string, $ref: '#/components/schemas/SearchText' }
@@ -5622,22 +5691,23 @@ components:
       maxProperties: 1
       patternProperties: { '^attributes\.[A-Za-z][A-Za-z0-9_-]{0,63}$': { $ref: '#/components/schemas/FuzzyText' } }
       x-index-properties: { also: { planId: FuzzyText, attributes: FuzzyText }, keyword: FuzzyText, text: FuzzyText }
-      properties: { planId: { $ref: '#/components/schemas/FuzzyText' },
-          attributes: { $ref: '#/components/schemas/FuzzyText' },
-          _org: { $ref: '#/components/schemas/FuzzyText' },
-          objectId: { $ref: '#/components/schemas/FuzzyText' },
-          objectType: { $ref: '#/components/schemas/FuzzyText' },
-          planType: { $ref: '#/components/schemas/FuzzyText' },
-          planName: { $ref: '#/components/schemas/FuzzyText' },
-          planName.keyword: { $ref: '#/components/schemas/FuzzyText' },
-          issuer: { $ref: '#/components/schemas/FuzzyText' },
-          state: { $ref: '#/components/schemas/FuzzyText' },
-          market: { $ref: '#/components/schemas/FuzzyText' },
-          metalLevel: { $ref: '#/components/schemas/FuzzyText' },
-          name: { $ref: '#/components/schemas/FuzzyText' },
-          name.keyword: { $ref: '#/components/schemas/FuzzyText' },
-          code: { $ref: '#/components/schemas/FuzzyText' },
-          deductibleApplies: { $ref: '#/components/schemas/FuzzyText' } }
+      properties:
+        planId: { $ref: '#/components/schemas/FuzzyText' }
+        attributes: { $ref: '#/components/schemas/FuzzyText' }
+        _org: { $ref: '#/components/schemas/FuzzyText' }
+        objectId: { $ref: '#/components/schemas/FuzzyText' }
+        objectType: { $ref: '#/components/schemas/FuzzyText' }
+        planType: { $ref: '#/components/schemas/FuzzyText' }
+        planName: { $ref: '#/components/schemas/FuzzyText' }
+        planName.keyword: { $ref: '#/components/schemas/FuzzyText' }
+        issuer: { $ref: '#/components/schemas/FuzzyText' }
+        state: { $ref: '#/components/schemas/FuzzyText' }
+        market: { $ref: '#/components/schemas/FuzzyText' }
+        metalLevel: { $ref: '#/components/schemas/FuzzyText' }
+        name: { $ref: '#/components/schemas/FuzzyText' }
+        name.keyword: { $ref: '#/components/schemas/FuzzyText' }
+        code: { $ref: '#/components/schemas/FuzzyText' }
+        deductibleApplies: { $ref: '#/components/schemas/FuzzyText' }
     FuzzyText:
       anyOf:
         - { title: a string, $ref: '#/components/schemas/SearchText' }
@@ -5771,40 +5841,41 @@ components:
       x-index-properties:
         { also: { _score: SortOrder, planId: SortOrder, revision: SortOrder }, keyword: SortOrder, number: SortOrder,
           date: SortOrder, boolean: SortOrder }
-      properties: { _score: { $ref: '#/components/schemas/SortOrder' },
-          planId: { $ref: '#/components/schemas/SortOrder' },
-          revision: { $ref: '#/components/schemas/SortOrder' },
-          _org: { $ref: '#/components/schemas/SortOrder' },
-          objectId: { $ref: '#/components/schemas/SortOrder' },
-          objectType: { $ref: '#/components/schemas/SortOrder' },
-          planType: { $ref: '#/components/schemas/SortOrder' },
-          creationDate: { $ref: '#/components/schemas/SortOrder' },
-          planName.keyword: { $ref: '#/components/schemas/SortOrder' },
-          issuer: { $ref: '#/components/schemas/SortOrder' },
-          planYear: { $ref: '#/components/schemas/SortOrder' },
-          validFrom: { $ref: '#/components/schemas/SortOrder' },
-          validTo: { $ref: '#/components/schemas/SortOrder' },
-          state: { $ref: '#/components/schemas/SortOrder' },
-          market: { $ref: '#/components/schemas/SortOrder' },
-          metalLevel: { $ref: '#/components/schemas/SortOrder' },
-          birthCost: { $ref: '#/components/schemas/SortOrder' },
-          diabetesCost: { $ref: '#/components/schemas/SortOrder' },
-          fractureCost: { $ref: '#/components/schemas/SortOrder' },
-          deductible: { $ref: '#/components/schemas/SortOrder' },
-          copay: { $ref: '#/components/schemas/SortOrder' },
-          familyDeductible: { $ref: '#/components/schemas/SortOrder' },
-          drugDeductible: { $ref: '#/components/schemas/SortOrder' },
-          familyDrugDeductible: { $ref: '#/components/schemas/SortOrder' },
-          outOfPocketLimit: { $ref: '#/components/schemas/SortOrder' },
-          familyOutOfPocketLimit: { $ref: '#/components/schemas/SortOrder' },
-          familyDeductiblePerPerson: { $ref: '#/components/schemas/SortOrder' },
-          familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/SortOrder' },
-          familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/SortOrder' },
-          name.keyword: { $ref: '#/components/schemas/SortOrder' },
-          code: { $ref: '#/components/schemas/SortOrder' },
-          covered: { $ref: '#/components/schemas/SortOrder' },
-          coinsurance: { $ref: '#/components/schemas/SortOrder' },
-          deductibleApplies: { $ref: '#/components/schemas/SortOrder' } }
+      properties:
+        _score: { $ref: '#/components/schemas/SortOrder' }
+        planId: { $ref: '#/components/schemas/SortOrder' }
+        revision: { $ref: '#/components/schemas/SortOrder' }
+        _org: { $ref: '#/components/schemas/SortOrder' }
+        objectId: { $ref: '#/components/schemas/SortOrder' }
+        objectType: { $ref: '#/components/schemas/SortOrder' }
+        planType: { $ref: '#/components/schemas/SortOrder' }
+        creationDate: { $ref: '#/components/schemas/SortOrder' }
+        planName.keyword: { $ref: '#/components/schemas/SortOrder' }
+        issuer: { $ref: '#/components/schemas/SortOrder' }
+        planYear: { $ref: '#/components/schemas/SortOrder' }
+        validFrom: { $ref: '#/components/schemas/SortOrder' }
+        validTo: { $ref: '#/components/schemas/SortOrder' }
+        state: { $ref: '#/components/schemas/SortOrder' }
+        market: { $ref: '#/components/schemas/SortOrder' }
+        metalLevel: { $ref: '#/components/schemas/SortOrder' }
+        birthCost: { $ref: '#/components/schemas/SortOrder' }
+        diabetesCost: { $ref: '#/components/schemas/SortOrder' }
+        fractureCost: { $ref: '#/components/schemas/SortOrder' }
+        deductible: { $ref: '#/components/schemas/SortOrder' }
+        copay: { $ref: '#/components/schemas/SortOrder' }
+        familyDeductible: { $ref: '#/components/schemas/SortOrder' }
+        drugDeductible: { $ref: '#/components/schemas/SortOrder' }
+        familyDrugDeductible: { $ref: '#/components/schemas/SortOrder' }
+        outOfPocketLimit: { $ref: '#/components/schemas/SortOrder' }
+        familyOutOfPocketLimit: { $ref: '#/components/schemas/SortOrder' }
+        familyDeductiblePerPerson: { $ref: '#/components/schemas/SortOrder' }
+        familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/SortOrder' }
+        familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/SortOrder' }
+        name.keyword: { $ref: '#/components/schemas/SortOrder' }
+        code: { $ref: '#/components/schemas/SortOrder' }
+        covered: { $ref: '#/components/schemas/SortOrder' }
+        coinsurance: { $ref: '#/components/schemas/SortOrder' }
+        deductibleApplies: { $ref: '#/components/schemas/SortOrder' }
     SortOrder:
       anyOf:
         - { title: asc or desc, type: string, enum: [asc, desc] }
@@ -5901,8 +5972,9 @@ components:
       additionalProperties: false
       minProperties: 1
       x-index-properties: { text: HighlightField }
-      properties: { planName: { $ref: '#/components/schemas/HighlightField' },
-          name: { $ref: '#/components/schemas/HighlightField' } }
+      properties:
+        planName: { $ref: '#/components/schemas/HighlightField' }
+        name: { $ref: '#/components/schemas/HighlightField' }
     HighlightField:
       type: object
       additionalProperties: false
@@ -6112,7 +6184,7 @@ components:
           type: array
           description: The values that the hit was sorted by. Dates are milliseconds since 1970.
           items: { type: [string, number, boolean, 'null'] }
-        source: { type: object, additionalProperties: true, description: 'The object''s fields, without its nested objects.' }
+        source: { type: object, additionalProperties: true, description: 'The object''s fields, without its nested objects. For a typed client, `HitSource` has their types.' }
         highlight:
           type: object
           description: Highlighted fragments by field.
@@ -6176,6 +6248,209 @@ components:
         to: { type: number, format: double }
         docCount: { type: integer, format: int64, minimum: 0 }
         aggregations: { $ref: '#/components/schemas/SearchBuckets' }
+    # Types for clients. Operations keep their looser schemas, so that programs written for those still compile.
+    HitSource:
+      type: object
+      description: The type of a hit's `source`. A hit has only the fields of its relation that `_source` selects.
+      additionalProperties: false
+      x-index-form: fields
+      properties:
+        _org: { type: string }
+        objectId: { type: string }
+        objectType: { type: string }
+        planType: { type: string }
+        creationDate: { type: string }
+        planName: { type: string }
+        issuer: { type: string }
+        planYear: { type: integer, minimum: 1900, maximum: 2999 }
+        validFrom: { type: string }
+        validTo: { type: string }
+        state: { type: string }
+        market: { type: string }
+        metalLevel: { type: string }
+        birthCost: { type: number, format: double, minimum: 0 }
+        diabetesCost: { type: number, format: double, minimum: 0 }
+        fractureCost: { type: number, format: double, minimum: 0 }
+        deductible: { type: number, format: double, minimum: 0 }
+        copay: { type: number, format: double, minimum: 0 }
+        familyDeductible: { type: number, format: double, minimum: 0 }
+        drugDeductible: { type: number, format: double, minimum: 0 }
+        familyDrugDeductible: { type: number, format: double, minimum: 0 }
+        outOfPocketLimit: { type: number, format: double, minimum: 0 }
+        familyOutOfPocketLimit: { type: number, format: double, minimum: 0 }
+        familyDeductiblePerPerson: { type: number, format: double, minimum: 0 }
+        familyDrugDeductiblePerPerson: { type: number, format: double, minimum: 0 }
+        familyOutOfPocketLimitPerPerson: { type: number, format: double, minimum: 0 }
+        name: { type: string }
+        code: { type: string }
+        covered: { type: boolean }
+        coinsurance: { type: number, format: double, minimum: 0, maximum: 1 }
+        deductibleApplies: { type: string, enum: ['no', first, also] }
+    PartialPlan:
+      type: object
+      description: >-
+        The type of a `patchPlan` body that is sent as `application/json`. An object that the plan does not have yet must
+        be complete.
+      additionalProperties: false
+      x-index-form: partial
+      properties:
+        planCostShares:
+          type: object
+          additionalProperties: false
+          properties:
+            deductible: { $ref: '#/components/schemas/Amount' }
+            copay: { $ref: '#/components/schemas/Amount' }
+            _org: { $ref: '#/components/schemas/Org' }
+            objectId: { $ref: '#/components/schemas/ObjectId' }
+            objectType: { type: string, const: membercostshare }
+            familyDeductible: { $ref: '#/components/schemas/Amount' }
+            drugDeductible: { $ref: '#/components/schemas/Amount' }
+            familyDrugDeductible: { $ref: '#/components/schemas/Amount' }
+            outOfPocketLimit: { $ref: '#/components/schemas/Amount' }
+            familyOutOfPocketLimit: { $ref: '#/components/schemas/Amount' }
+            familyDeductiblePerPerson: { $ref: '#/components/schemas/Amount' }
+            familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/Amount' }
+            familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/Amount' }
+            otherTiers: { type: array, maxItems: 10, items: { $ref: '#/components/schemas/PlanTier' } }
+        linkedPlanServices:
+          type: array
+          maxItems: 1000
+          items:
+            type: object
+            required: [objectId]
+            additionalProperties: false
+            properties:
+              linkedService:
+                type: object
+                additionalProperties: false
+                properties:
+                  _org: { $ref: '#/components/schemas/Org' }
+                  objectId: { $ref: '#/components/schemas/ObjectId' }
+                  objectType: { type: string, const: service }
+                  name: { type: string }
+              planserviceCostShares:
+                type: object
+                additionalProperties: false
+                properties:
+                  deductible: { $ref: '#/components/schemas/Amount' }
+                  copay: { $ref: '#/components/schemas/Amount' }
+                  _org: { $ref: '#/components/schemas/Org' }
+                  objectId: { $ref: '#/components/schemas/ObjectId' }
+                  objectType: { type: string, const: membercostshare }
+                  familyDeductible: { $ref: '#/components/schemas/Amount' }
+                  drugDeductible: { $ref: '#/components/schemas/Amount' }
+                  familyDrugDeductible: { $ref: '#/components/schemas/Amount' }
+                  outOfPocketLimit: { $ref: '#/components/schemas/Amount' }
+                  familyOutOfPocketLimit: { $ref: '#/components/schemas/Amount' }
+                  familyDeductiblePerPerson: { $ref: '#/components/schemas/Amount' }
+                  familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/Amount' }
+                  familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/Amount' }
+                  otherTiers: { type: array, maxItems: 10, items: { $ref: '#/components/schemas/PlanTier' } }
+              _org: { $ref: '#/components/schemas/Org' }
+              objectId: { $ref: '#/components/schemas/ObjectId' }
+              objectType: { type: string, const: planservice }
+        _org: { $ref: '#/components/schemas/Org' }
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        objectType: { type: string, const: plan }
+        planType: { type: string }
+        creationDate: { $ref: '#/components/schemas/CalendarDate' }
+        planName: { type: string }
+        issuer: { type: string }
+        planYear: { type: integer, minimum: 1900, maximum: 2999 }
+        validFrom: { $ref: '#/components/schemas/Day' }
+        validTo: { $ref: '#/components/schemas/Day' }
+        state: { $ref: '#/components/schemas/State' }
+        market: { $ref: '#/components/schemas/Label' }
+        metalLevel: { $ref: '#/components/schemas/Label' }
+        documents: { $ref: '#/components/schemas/Documents' }
+        attributes: { $ref: '#/components/schemas/Attributes' }
+        premiums: { type: array, maxItems: 500, items: { $ref: '#/components/schemas/Premium' } }
+        ehbShare: { type: number, format: double, minimum: 0, maximum: 1 }
+        offeredTo: { type: string, enum: [adults, children] }
+        birthCost: { $ref: '#/components/schemas/Amount' }
+        diabetesCost: { $ref: '#/components/schemas/Amount' }
+        fractureCost: { $ref: '#/components/schemas/Amount' }
+        benefits:
+          type: array
+          maxItems: 1000
+          items:
+            type: object
+            required: [objectId]
+            additionalProperties: false
+            properties:
+              _org: { $ref: '#/components/schemas/Org' }
+              objectId: { $ref: '#/components/schemas/ObjectId' }
+              objectType: { type: string, const: benefit }
+              code: { type: string }
+              name: { type: string }
+              covered: { type: boolean }
+              copay: { $ref: '#/components/schemas/Amount' }
+              coinsurance: { $ref: '#/components/schemas/Coinsurance' }
+              per: { $ref: '#/components/schemas/Per' }
+              deductibleApplies: { $ref: '#/components/schemas/DeductibleApplies' }
+              text: { $ref: '#/components/schemas/PriceText' }
+              otherTiers: { type: array, maxItems: 10, items: { $ref: '#/components/schemas/BenefitTier' } }
+              limit:
+                type: object
+                additionalProperties: false
+                properties:
+                  quantity: { type: number, format: double, minimum: 0 }
+                  unit: { type: string }
+                  period: { type: string }
+              freeVisits: { type: integer, minimum: 1, maximum: 1000 }
+              copayVisits: { type: integer, minimum: 1, maximum: 1000 }
+              maxCopayDays: { type: integer, minimum: 1, maximum: 1000 }
+              maxCoinsurance: { type: number, format: double, minimum: 0, maximum: 1000000 }
+              isExcludedFromOutOfPocketLimit: { type: boolean }
+              exclusions: { type: string }
+              notes: { type: string }
+    PlanMergePatch:
+      type: object
+      description: The type of a `patchPlan` body that is sent as `application/merge-patch+json`.
+      additionalProperties: false
+      x-index-form: merge-patch
+      properties:
+        planCostShares:
+          type: object
+          additionalProperties: false
+          properties:
+            deductible: { type: number, format: double, minimum: 0 }
+            copay: { type: number, format: double, minimum: 0 }
+            _org: { type: string }
+            objectId: { type: string }
+            objectType: { type: string, const: membercostshare }
+            familyDeductible: { type: [number, 'null'], format: double, minimum: 0 }
+            drugDeductible: { type: [number, 'null'], format: double, minimum: 0 }
+            familyDrugDeductible: { type: [number, 'null'], format: double, minimum: 0 }
+            outOfPocketLimit: { type: [number, 'null'], format: double, minimum: 0 }
+            familyOutOfPocketLimit: { type: [number, 'null'], format: double, minimum: 0 }
+            familyDeductiblePerPerson: { type: [number, 'null'], format: double, minimum: 0 }
+            familyDrugDeductiblePerPerson: { type: [number, 'null'], format: double, minimum: 0 }
+            familyOutOfPocketLimitPerPerson: { type: [number, 'null'], format: double, minimum: 0 }
+            otherTiers: { type: [array, 'null'], maxItems: 10, items: { $ref: '#/components/schemas/PlanTier' } }
+        linkedPlanServices: { type: array, maxItems: 1000, items: { $ref: '#/components/schemas/PlanService' } }
+        _org: { type: string }
+        objectId: { type: string }
+        objectType: { type: string, const: plan }
+        planType: { type: string }
+        creationDate: { type: string }
+        planName: { type: [string, 'null'] }
+        issuer: { type: [string, 'null'] }
+        planYear: { type: [integer, 'null'], minimum: 1900, maximum: 2999 }
+        validFrom: { type: [string, 'null'] }
+        validTo: { type: [string, 'null'] }
+        state: { type: [string, 'null'] }
+        market: { type: [string, 'null'] }
+        metalLevel: { type: [string, 'null'] }
+        documents: { type: [object, 'null'], additionalProperties: { type: [string, 'null'] } }
+        attributes: { type: [object, 'null'], additionalProperties: { type: [string, 'null'] } }
+        premiums: { type: [array, 'null'], maxItems: 500, items: { $ref: '#/components/schemas/Premium' } }
+        ehbShare: { type: [number, 'null'], format: double, minimum: 0, maximum: 1 }
+        offeredTo: { type: [string, 'null'], enum: [adults, children, null] }
+        birthCost: { type: [number, 'null'], format: double, minimum: 0 }
+        diabetesCost: { type: [number, 'null'], format: double, minimum: 0 }
+        fractureCost: { type: [number, 'null'], format: double, minimum: 0 }
+        benefits: { type: [array, 'null'], maxItems: 1000, items: { $ref: '#/components/schemas/Benefit' } }
     Health:
       type: object
       additionalProperties: false

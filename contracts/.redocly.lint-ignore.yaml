@@ -6,6 +6,13 @@
     - '#/components/schemas/AnnouncementBatch'
     # A type for clients, which switch over the kinds of errors.
     - '#/components/schemas/ProblemType'
+    # Types for clients, which operations cannot use without breaking programs.
+    - '#/components/schemas/HitSource'
+    - '#/components/schemas/PartialPlan'
+    - '#/components/schemas/PlanMergePatch'
     # For boolean fields of the index. The generator refers to them as soon as there are any.
     - '#/components/schemas/MatchFlag'
     - '#/components/schemas/TermFlag'
+  path-http-verbs-order:
+    # Swagger UI shows them in this order, and the example of `get` reads what that of `put` has stored.
+    - '#/paths/~1v1~1markets~1{state}~1{planYear}~1drug-lists~1{issuerId}/get'

@@ -123,7 +123,7 @@ function toItems(path: string, method: string, shared: readonly Value[], operati
       header: [{ key: 'Content-Type', value: type }, ...headers],
       body: {
         mode: 'raw',
-        raw: type.endsWith('ndjson') ? `${JSON.stringify(value)}\n` : JSON.stringify(value, null, 2),
+        raw: typeof value === 'string' ? value : JSON.stringify(value, null, 2),
       },
     },
   }));

@@ -66,7 +66,9 @@ async function changeCopay(objectId: string, service: string, copay: number): Pr
     const { data, error, response } = await planbase.PATCH('/v1/plans/{objectId}', {
       params: { path, header: { 'If-Match': plan.response.headers.get('etag') ?? '' } },
       // `text` is the price as a file had it.
-      body: { benefits: [{ objectId: benefit.objectId, copay, text: `$${copay}` }] },
+      body: {
+        benefits: [{ objectId: benefit.objectId, copay, text: `$${copay}` }],
+      } satisfies Schemas['PartialPlan'],
     });
     // 412: somebody has changed the plan since it was read. Look at it again.
     if (response.status !== 412) return Response.json(data ?? error, { status: response.status });

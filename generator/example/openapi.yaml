@@ -109,9 +109,68 @@ components:
     Terms:
       type: object
       x-index-properties: { also: { _id: Isbn }, keyword: Isbn }
-      properties: { _id: { $ref: '#/components/schemas/Isbn' },
-          isbn: { $ref: '#/components/schemas/Isbn' },
-          id: { $ref: '#/components/schemas/Isbn' } }
+      properties:
+        _id: { $ref: '#/components/schemas/Isbn' }
+        isbn: { $ref: '#/components/schemas/Isbn' }
+        id: { $ref: '#/components/schemas/Isbn' }
+    BookPart:
+      x-index-objects: all
+      anyOf:
+        - { $ref: '#/components/schemas/Book' }
+        - { $ref: '#/components/schemas/Chapter' }
+    BookFields:
+      type: object
+      x-index-form: fields
+      properties:
+        isbn: { type: string }
+        title: { type: string }
+        pages: { type: integer, minimum: 1, maximum: 100000 }
+        published: { type: string, format: date }
+        id: { type: string }
+    PartialBook:
+      type: object
+      x-index-form: partial
+      properties:
+        isbn: { $ref: '#/components/schemas/Isbn' }
+        title: { type: string }
+        subtitle: { type: [string, 'null'] }
+        pages: { type: integer, minimum: 1, maximum: 100000 }
+        published: { type: string, format: date }
+        language: { type: string }
+        extent: {}
+        chapters:
+          type: array
+          maxItems: 50
+          items:
+            type: object
+            required: [id]
+            additionalProperties: false
+            properties:
+              id: { type: string }
+              heading: {}
+    BookPatch:
+      type: object
+      x-index-form: merge-patch
+      properties:
+        isbn: { type: string }
+        title: { type: string }
+        subtitle: { type: [string, 'null'] }
+        pages: { type: [integer, 'null'], minimum: 1, maximum: 100000 }
+        published: { type: [string, 'null'], format: date }
+        language: { type: [string, 'null'] }
+        extent: {}
+        chapters: { type: [array, 'null'], maxItems: 50, items: { $ref: '#/components/schemas/Chapter' } }
+    ShallowBookPatch:
+      type: object
+      x-index-shallow-patch: { except: [isbn], maxItems: 100 }
+      properties:
+        title: { type: [string, 'null'] }
+        subtitle: { type: [string, 'null'] }
+        pages: { type: [integer, 'null'] }
+        published: { type: [string, 'null'] }
+        language: { type: [string, 'null'] }
+        extent: {}
+        chapters: { type: [array, 'null'], maxItems: 100, items: { type: object, additionalProperties: true } }
     Returned:
       type: object
       required: [book]

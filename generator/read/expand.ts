@@ -1,11 +1,13 @@
+import { writeEntry } from '../emit/yaml.ts';
 import { isObject, type JsonObject, type JsonValue } from '../json.ts';
 import type { IndexNode } from '../model.ts';
 import { type Path, Source } from '../source.ts';
+import { Derivation, listNodes, toRef } from './derive.ts';
 import { readIndex } from './index.ts';
 import { checkComponentSchemas } from './schema.ts';
 
 /*
- * Some schemas list fields or relations of the index. An annotation selects them, and the generator writes the
+ * Some schemas restate a part of the indexed tree. An annotation selects them, and the generator writes the
  * resulting keyword into the contract, next to the annotation, for all other tools that read it.
  *
  * x-index-names: { types: […], also: […] }         `enum`: `also`, then all fields of these types; with
@@ -13,6 +15,10 @@ import { checkComponentSchemas } from './schema.ts';
  * x-index-relations: all | parents | children      `enum`: names of the relations, then of their properties.
  * x-index-properties: { type: name, also: { … } }  `properties`: those of `also`, then all fields of the listed types;
  *                                                  each refers to the component schema with that name.
+ * x-index-objects: all                             `anyOf`: the schemas of all relations.
+ * x-index-form: fields | partial | merge-patch     `properties`: the document in that form; see `Derivation`.
+ * x-index-shallow-patch: { except: […], maxItems } `properties`: the JSON types of the root's other properties. Each
+ *                                                  list may have at least `maxItems` items.
  */
 
 /** Annotation → the words that it may have, and the keyword that it makes. */
@@ -20,6 +26,9 @@ const annotations = {
   'x-index-names': { words: ['types', 'also', 'subfields'], expand: listNames },
   'x-index-relations': { words: ['all', 'parents', 'children'], expand: listRelations },
   'x-index-properties': { words: ['also'], expand: listProperties },
+  'x-index-objects': { words: ['all'], expand: listObjects },
+  'x-index-form': { words: ['fields', 'partial', 'merge-patch'], expand: deriveForm },
+  'x-index-shallow-patch': { words: ['except', 'maxItems'], expand: deriveShallowPatch },
 } as const;
 
 /** Field types in annotations; `number` stands for every numeric type. */
@@ -42,7 +51,8 @@ export function expandIndex(fileName: string, text: string): string {
   const source = new Source(fileName, text);
   const found = [...findAnnotations([], source.root)];
   if (found.length === 0) return text;
-  checkComponentSchemas(source);
+  // What an earlier run has written may refer to a schema that has since been renamed.
+  checkComponentSchemas(source, new Set(found.map(({ path }) => path[2])));
   const root = readIndex(source);
   if (root === undefined) return text;
   const edits = source.forEach(found, ({ path, name, value }) => {
@@ -51,7 +61,7 @@ export function expandIndex(fileName: string, text: string): string {
       const fix = 'see the list in read/expand.ts of the generator';
       source.fail([...path, name], `${unknown} in ${name}`, 'it is not known', fix);
     }
-    return makeEdit(source, text, [...path, name], annotations[name].expand(root, value as never));
+    return makeEdit(source, text, [...path, name], annotations[name].expand(root, value as never, source));
   });
   return edits
     .sort((a, b) => b.start - a.start)
@@ -78,14 +88,17 @@ function findUnknown(name: Annotation['name'], value: JsonValue): string | undef
   const known: readonly string[] = annotations[name].words;
   if (!isObject(value)) return known.includes(String(value)) ? undefined : String(value);
   const types = name === 'x-index-names' ? Object.values(value.types ?? {}).map(String) : [];
-  const allowed = name === 'x-index-names' ? known : [...known, ...typeNames];
+  const allowed = name === 'x-index-properties' ? [...known, ...typeNames] : known;
   return [
     ...Object.keys(value).filter((word) => !allowed.includes(word)),
     ...types.filter((type) => !typeNames.includes(type)),
   ][0];
 }
 
-type Keyword = readonly [name: 'enum' | 'properties', items: readonly string[]];
+type Keyword =
+  | readonly [name: 'enum', names: readonly string[]]
+  | readonly [name: 'anyOf', schemas: readonly JsonObject[]]
+  | readonly [name: 'properties', properties: JsonObject];
 
 function listNames(
   root: IndexNode,
@@ -106,8 +119,24 @@ function listProperties(
   const properties = [...Object.entries(also), ...named].filter(([, schema]) => schema !== undefined);
   return [
     'properties',
-    properties.map(([name, schema]) => `${name}: { $ref: '#/components/schemas/${schema}' }`),
+    Object.fromEntries(properties.map(([name, schema]) => [name, toRef(String(schema))])),
   ];
+}
+
+function listObjects(root: IndexNode): Keyword {
+  return ['anyOf', [...new Set(listNodes(root).map(({ component }) => component))].map(toRef)];
+}
+
+function deriveForm(root: IndexNode, form: 'fields' | 'partial' | 'merge-patch', source: Source): Keyword {
+  return ['properties', new Derivation(source, root)[form === 'merge-patch' ? 'mergePatch' : form]()];
+}
+
+function deriveShallowPatch(
+  root: IndexNode,
+  { except = [], maxItems = 0 }: { except?: string[]; maxItems?: number },
+  source: Source,
+): Keyword {
+  return ['properties', new Derivation(source, root).shallowPatch(except, maxItems)];
 }
 
 function listRelations(root: IndexNode, which: 'all' | 'parents' | 'children'): Keyword {
@@ -131,23 +160,40 @@ function listFields(root: IndexNode): Field[] {
     fields.set(name, { name, type: numbers.has(type) ? 'number' : String(type), isSubfield });
     for (const [subname, subfield] of Object.entries(inner ?? {})) add(`${name}.${subname}`, subfield, true);
   };
-  const walk = (node: IndexNode) => {
-    for (const { name, definition } of node.fields) add(name, definition, false);
-    for (const { node: child } of node.children) walk(child);
-  };
-  walk(root);
+  for (const { name, definition } of listNodes(root).flatMap((node) => node.fields))
+    add(name, definition, false);
   return [...fields.values()];
 }
 
 /** Replaces the keyword next to the annotation, or adds it after the annotation. */
-function makeEdit(source: Source, text: string, annotation: Path, [keyword, items]: Keyword) {
-  const [start, end] = source.findRange(annotation);
+function makeEdit(source: Source, text: string, annotation: Path, keyword: Keyword) {
+  // The range of a block ends with a line break.
+  const findRange = (path: Path) => {
+    const [start, end] = source.findRange(path);
+    return { start, end: start + text.slice(start, end).trimEnd().length };
+  };
+  const { start, end } = findRange(annotation);
   const indent = ' '.repeat(start - (text.lastIndexOf('\n', start) + 1));
-  const inner = keyword === 'enum' ? `[${items.join(', ')}]` : `{ ${items.join(`,\n${indent}    `)} }`;
-  const present = [...annotation.slice(0, -1), keyword];
-  if (source.get(present) === undefined) {
-    return { start: end, end, text: `\n${indent}${keyword}: ${inner}` };
-  }
-  const [from, to] = source.findRange(present);
-  return { start: from, end: to, text: `${keyword}: ${inner}` };
+  const path = [...annotation.slice(0, -1), keyword[0]];
+  const present = source.get(path);
+  const entry = writeEntry(keyword[0], keepOrder(keyword, present), indent);
+  return present === undefined
+    ? { start: end, end, text: `\n${indent}${entry}` }
+    : { ...findRange(path), text: entry };
+}
+
+/**
+ * Returns a keyword's value with the schemas that it already has in their present order, and new ones last. In generated
+ * clients, that is the order of a constructor's arguments.
+ */
+function keepOrder([keyword, value]: Keyword, present: JsonValue | undefined): JsonValue {
+  if (keyword === 'enum') return value;
+  const sort = <Item>(items: readonly Item[], known: readonly unknown[], toKey: (item: Item) => unknown) => {
+    const order = [...known, ...items.map(toKey)];
+    return items.toSorted((a, b) => order.indexOf(toKey(a)) - order.indexOf(toKey(b)));
+  };
+  if (keyword === 'properties')
+    return Object.fromEntries(sort(Object.entries(value), Object.keys(present ?? {}), ([name]) => name));
+  const known = Array.isArray(present) ? present.filter(isObject).map(({ $ref }) => $ref) : [];
+  return sort(value, known, ({ $ref }) => $ref);
 }

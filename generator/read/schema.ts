@@ -62,10 +62,11 @@ const alternatives: Readonly<Record<string, string>> = {
   unevaluatedProperties: 'write `additionalProperties: false` on the whole object',
 };
 
-/** Rejects unsupported features in the component schemas. */
-export function checkComponentSchemas(source: Source): void {
+/** Rejects unsupported features in the component schemas, except those with the given names. */
+export function checkComponentSchemas(source: Source, except: ReadonlySet<unknown> = new Set()): void {
   const schemas = ['components', 'schemas'];
-  source.forEach(source.keys(schemas), (name) => checkSchema(source, [...schemas, name]));
+  const names = source.keys(schemas).filter((name) => !except.has(name));
+  source.forEach(names, (name) => checkSchema(source, [...schemas, name]));
 }
 
 /** Reads and checks the schema at `path`. Returns a reference under the name of its component. */

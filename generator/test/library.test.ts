@@ -33,6 +33,36 @@ test('updates the lists of index fields and relations in the contract', async ()
   expect(generated.has('library.yaml')).toBe(false);
 });
 
+test('derives patches, fields and the list of objects from the tree', async () => {
+  // From each of these annotations to the end of its schema.
+  const derived = /(x-index-(?:objects|form|shallow-patch): .*\n)(?: {6}.*\n)+/g;
+  expect(contract.match(derived)).toHaveLength(5);
+  expect((await generateLibrary(contract.replaceAll(derived, '$1'))).get('library.yaml')).toBe(contract);
+});
+
+test('keeps the order of derived schemas, and follows a renamed one', async () => {
+  const title = "        title: { type: [string, 'null'] }\n";
+  const last = '    Returned:\n      type';
+  const reordered = contract.replace(title, '').replace(last, title + last);
+  expect((await generateLibrary(reordered)).has('library.yaml')).toBe(false);
+  const stale = contract.replace(
+    "- { $ref: '#/components/schemas/Chapter' }",
+    "- $ref: '#/components/schemas/Old'",
+  );
+  expect((await generateLibrary(stale)).get('library.yaml')).toBe(contract);
+});
+
+test('derives patches of a schema that contains itself', async () => {
+  const language = '        language: { type: string, default: en }\n';
+  const sequel = "sequel: { $ref: '#/components/schemas/Sequel' }";
+  const circular = contract
+    .replace(language, `${language}        ${sequel}\n`)
+    .replace('    Trouble:\n      type', `    Sequel: { type: object, properties: { ${sequel} } }\n$&`);
+  const expanded = (await generateLibrary(circular)).get('library.yaml');
+  expect(expanded).toContain('sequel: { type: object, additionalProperties: true }');
+  expect(expanded).toContain("sequel: { type: [object, 'null'], additionalProperties: true }");
+});
+
 test('generates no index for a contract without annotations', async () => {
   const files = await generateLibrary(contract.replaceAll(/,? ?x-index: \{[^}]*\}/g, ''));
   expect([...files.keys()].filter((path) => path.startsWith('index/'))).toEqual([]);

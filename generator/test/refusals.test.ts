@@ -108,6 +108,7 @@ const refusals: readonly (readonly [error: string, from: string, to: string])[] 
   ['keywrod in x-index-names', 'types: [keyword, date]', 'types: [keywrod]'],
   ['kinds in x-index-names', 'types: [keyword, date]', 'kinds: [keyword]'],
   ['child in x-index-relations', 'x-index-relations: children', 'x-index-relations: child'],
+  ['patch in x-index-form', 'x-index-form: merge-patch', 'x-index-form: patch'],
   ['keywords in x-index-properties', 'keyword: Isbn }', 'keywords: Isbn }'],
 ];
 

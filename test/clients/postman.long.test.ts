@@ -14,7 +14,7 @@ interface Execution {
 }
 
 test('every request of the collection works, one after the other', async () => {
-  // The example plan exists already, so these get ids of their own.
+  // Other tests share the instance, so the plans get IDs of their own.
   const collection = JSON.stringify(files['planbase.postman_collection.json']).replaceAll(
     /(\\"objectId\\": ?\\"|"path": ?\["|parent_id[^:]*: ?\\")([^"\\]+)/g,
     (text, before, id) => (before.includes('objectId') ? `${before}${id}-${suffix}` : text),
@@ -39,5 +39,5 @@ test('every request of the collection works, one after the other', async () => {
     .filter((line) => !line.endsWith('What a 2026 plan becomes in 2027: 422'));
   expect(refused).toEqual([]);
   expect(run.executions.length).toBeGreaterThan(30);
-  expect((await call('GET', `/v1/plans/12xvxc345ssdsds-508-${suffix}`)).status).toBe(404);
+  expect((await call('GET', `/v1/plans/maple-silver-${suffix}`)).status).toBe(404);
 });

@@ -17,6 +17,13 @@ export function isGone({ type }: Problem): boolean {
   const kind = type as components['schemas']['ProblemType'];
   return kind === 'urn:planbase:problem:${kind}';
 }`;
+const patch = (type: string, body: string) => `${begin}
+const body = ${body} satisfies components['schemas']['${type}'];
+await client.PATCH('/v1/plans/{objectId}', { params, body });`;
+const hit = (statement: string) => `${begin}
+const { data } = await client.POST('/v1/search', { body: {} });
+const source = data?.hits[0]?.source as components['schemas']['HitSource'];
+${statement}`;
 const unconditional = "params: { path: { objectId: 'x' } }";
 
 /** Programs, and a part of the error that the compiler reports; without one, they are correct. */
@@ -48,6 +55,33 @@ await client.POST('/v1/imports', {
   parseAs: 'text',
 });`,
   ],
+  'untyped-patch-and-hit': [
+    `${begin}
+declare const body: Record<string, unknown>;
+await client.PATCH('/v1/plans/{objectId}', { params, body });
+const { data } = await client.POST('/v1/search', { body: {} });
+export const value: unknown = data?.hits[0]?.source?.[String(body['field'])];`,
+  ],
+  'partial-plan': [
+    patch('PartialPlan', "{ planCostShares: { copay: 40 }, benefits: [{ objectId: 'a', copay: 5 }] }"),
+  ],
+  'partial-plan-with-wrong-type': [patch('PartialPlan', "{ planYear: 'next' }"), "to type 'number'"],
+  'misspelled-partial-plan': [patch('PartialPlan', '{ planCostShars: { copay: 40 } }'), 'planCostShars'],
+  'partial-plan-without-id': [patch('PartialPlan', '{ benefits: [{ copay: 5 }] }'), "'objectId' is missing"],
+  'partial-plan-with-null': [patch('PartialPlan', '{ issuer: null }'), "'null' is not assignable"],
+  'merge-patch': [
+    patch(
+      'PlanMergePatch',
+      '{ issuer: null, attributes: { a: null }, planCostShares: { drugDeductible: null } }',
+    ),
+  ],
+  'merge-patch-of-required': [
+    patch('PlanMergePatch', '{ planCostShares: { copay: null } }'),
+    "'null' is not assignable",
+  ],
+  'merge-patch-of-list-item': [patch('PlanMergePatch', "{ benefits: [{ objectId: 'a' }] }"), 'covered'],
+  hit: [hit('export const copay: number | undefined = source.copay;')],
+  'misspelled-hit': [hit('export const copay = source.coppay;'), 'coppay'],
   'patch-without-condition': [
     `${begin}await client.PATCH('/v1/plans/{objectId}', { ${unconditional}, body: {} });`,
     'If-Match',

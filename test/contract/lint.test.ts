@@ -22,15 +22,3 @@ test('every number has a format or a small maximum, by which clients in Java, C#
   });
   expect(unclear).toEqual([]);
 });
-
-test('a merge patch has the types of a plan, and removes values by null', () => {
-  const { schemas } = JSON.parse(contract).components;
-  const { _org, objectId, objectType, ...changeable } = schemas.Plan.properties;
-  const types = Object.entries<{ type?: string; $ref?: string }>(changeable).map(([name, { type, $ref }]) => {
-    return [name, [type ?? schemas[$ref?.split('/').at(-1) ?? ''].type, 'null']];
-  });
-  const patch = Object.entries<{ type: string[] }>(schemas.MergePatch.properties);
-  expect(Object.fromEntries(patch.map(([name, { type }]) => [name, type]))).toEqual(
-    Object.fromEntries(types),
-  );
-});

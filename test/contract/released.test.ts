@@ -1,14 +1,15 @@
 import { expect, test } from 'bun:test';
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { expandIndex } from '../../generator/read/expand.ts';
 import { listNames, type Names } from '../../workshop/contract/names.ts';
+import { evolve } from '../evolution/changes.ts';
 
 /**
  * Programs written for a released version keep working. These are the only differences that look like a break, by
  * release, each with the reason why no program breaks.
  */
 const controls = 'Names with control characters were accepted by mistake. Stored ones are still returned.';
-const benefits = 'Only plans with benefits have them, and searches that name their relation.';
 const condition = 'Requests without If-Match have always returned 428, and still do.';
 const positions = 'All cursors and positions of that version match.';
 const wider = 'The new pattern includes the old one.';
@@ -26,7 +27,6 @@ const sinceLast = {
   'POST /v1/plans response-property-pattern-changed': controls,
   'PUT /v1/plans/{objectId} request-property-pattern-changed': controls,
   'PUT /v1/plans/{objectId} response-property-pattern-changed': controls,
-  'GET /v1/objects/{objectId} response-body-any-of-added': benefits,
   'GET /v1/exports response-body-any-of-added': 'Other lines are sent only on request.',
   'POST /v1/imports request-property-removed': 'A line may still be a plan. It may also wrap one.',
 };
@@ -49,7 +49,6 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     ...sinceLast,
     ...generated,
     'GET /v1/exports response-property-pattern-changed': controls,
-    'POST /v1/search response-property-enum-value-added': benefits,
   },
   '35fe549': {
     ...sinceLast,
@@ -83,23 +82,40 @@ const releases = readdirSync(folder)
  * oasdiff takes each place that also accepts `attributes.NAME` for a break. An exception would hide the removal of any
  * field from searches, so the comparison leaves these additions out.
  */
-const contract = readFileSync('openapi.yaml', 'utf8')
-  .replaceAll(/patternProperties:(?=[\s{]+'\^attributes)/g, 'x-attributes:')
-  .replaceAll(/anyOf:\n +- \{ title: a field, (.+) \}\n +- \{ title: attributes\.NAME.+/g, '$1');
+const withoutAttributes = (contract: string) =>
+  contract
+    .replaceAll(/patternProperties:(?=[\s{]+'\^attributes)/g, 'x-attributes:')
+    .replaceAll(/anyOf:\n +- \{ title: a field, (.+) \}\n +- \{ title: attributes\.NAME.+/g, '$1');
 /** For releases without them: oasdiff takes a format for another type, but these accept the same numbers. */
-const withoutFormats = contract.replaceAll(/(, )?\bformat: (int64|double)\b/g, '');
+const withoutFormats = (contract: string) => contract.replaceAll(/(, )?\bformat: (int64|double)\b/g, '');
+
+/** By the documentation of oasdiff. */
+interface Change {
+  readonly id: string;
+  readonly operation: string;
+  readonly path: string;
+  readonly text: string;
+}
+
+/**
+ * A new child type breaks no program. Only requests for its ID return it as an object, and only searches that ask for it
+ * return it as a hit: see `src/handlers/search/later-relations.ts`.
+ */
+const isNewChild = ({ id, path, text }: Change): boolean =>
+  (id === 'response-body-any-of-added' && path === '/v1/objects/{objectId}') ||
+  (id === 'response-property-enum-value-added' && text.includes('`hits/items/relation`'));
 
 /** Returns the changes that break clients of `released`, or may break them, as `METHOD PATH RULE`. */
-function findBreaks(released: string): string[] {
-  const today = readFileSync(released, 'utf8').includes('format: double') ? contract : withoutFormats;
+function findBreaks(released: string, contract = readFileSync('openapi.yaml', 'utf8')): string[] {
+  const hasFormats = readFileSync(released, 'utf8').includes('format: double');
+  const today = withoutAttributes(hasFormats ? contract : withoutFormats(contract));
   const command = [oasdiff ?? '', 'breaking', '--format', 'json', released, '-'];
   const { success, stdout, stderr } = Bun.spawnSync(command, { stdin: Buffer.from(today) });
   if (!success) throw new Error(`oasdiff failed: ${stderr}`);
-  // By the documentation of oasdiff. Without changes, the output may be empty or null.
-  const changes = JSON.parse(`${stdout}` || 'null') as
-    | { id: string; operation: string; path: string }[]
-    | null;
-  return [...new Set(changes?.map(({ id, operation, path }) => `${operation} ${path} ${id}`))];
+  // Without changes, the output may be empty or null.
+  const changes: Change[] | null = JSON.parse(`${stdout}` || 'null');
+  const breaks = changes?.filter((change) => !isNewChild(change));
+  return [...new Set(breaks?.map(({ id, operation, path }) => `${operation} ${path} ${id}`))];
 }
 
 test.each(releases)(
@@ -114,3 +130,8 @@ test.each(releases)(
     expect(found.sort()).toEqual(Object.keys(exceptions[release] ?? {}).sort());
   },
 );
+
+test('a new property and a new child type need no exception', () => {
+  const evolved = expandIndex('openapi.yaml', evolve(readFileSync('openapi.yaml', 'utf8')));
+  expect(findBreaks(join(folder, '5d26b2ef.yaml'), evolved)).toEqual([]);
+});

@@ -20,6 +20,7 @@ export function copyTree(root: string) {
       if (parts.length !== 2) throw new Error(`${file} has ${parts.length - 1} times: ${from}`);
       writeFileSync(join(folder, file), parts.join(to));
     },
+    read: (file: string) => readFileSync(join(folder, file), 'utf8'),
     write: (file: string, text: string) => writeFileSync(join(folder, file), text),
     /** Runs a program in the copy. Returns its exit code and output. */
     async run(...command: readonly string[]) {

@@ -6,12 +6,14 @@ export interface Ran {
   readonly errors: string;
 }
 
-/** Runs `bun src/main.ts` with a command like `audit`, by default against the instance. */
+/** Runs `bun src/main.ts` with a command like `audit`, by default against the instance, in this project or a copy. */
 export async function runCommand(
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
+  folder = '.',
 ): Promise<Ran> {
   const child = Bun.spawn([process.execPath, 'src/main.ts', ...args], {
+    cwd: folder,
     env: { ...process.env, ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });

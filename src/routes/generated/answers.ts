@@ -907,63 +907,6 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
   },
-  getIndexing: {
-    200: {
-      mediaType: 'application/json',
-      headers: [],
-      content: { 'application/json': checks.checkIndexing },
-    },
-    400: {
-      mediaType: 'application/problem+json',
-      headers: [],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-    401: {
-      mediaType: 'application/problem+json',
-      headers: [
-        { name: 'www-authenticate', required: true, check: checks.checkNextLink },
-      ],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-    403: {
-      mediaType: 'application/problem+json',
-      headers: [
-        { name: 'www-authenticate', required: false, check: checks.checkNextLink },
-      ],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-    404: {
-      mediaType: 'application/problem+json',
-      headers: [],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-    406: {
-      mediaType: 'application/problem+json',
-      headers: [],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-    429: {
-      mediaType: 'application/problem+json',
-      headers: [
-        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
-        { name: 'ratelimit', required: false, check: checks.checkNextLink },
-        { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
-      ],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-    431: {
-      mediaType: 'application/problem+json',
-      headers: [],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-    503: {
-      mediaType: 'application/problem+json',
-      headers: [
-        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
-      ],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-  },
   listRevisions: {
     200: {
       mediaType: 'application/json',
@@ -1243,6 +1186,63 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       mediaType: 'application/json',
       headers: [],
       content: { 'application/json': checks.checkFindings },
+    },
+    400: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    401: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: true, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    403: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    404: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    406: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    429: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+        { name: 'ratelimit', required: false, check: checks.checkNextLink },
+        { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    503: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+  },
+  getIndexing: {
+    200: {
+      mediaType: 'application/json',
+      headers: [],
+      content: { 'application/json': checks.checkIndexing },
     },
     400: {
       mediaType: 'application/problem+json',
@@ -1762,63 +1762,6 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
   },
-  getDrugLists: {
-    200: {
-      mediaType: 'application/json',
-      headers: [],
-      content: { 'application/json': checks.checkDrugLists },
-    },
-    400: {
-      mediaType: 'application/problem+json',
-      headers: [],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-    401: {
-      mediaType: 'application/problem+json',
-      headers: [
-        { name: 'www-authenticate', required: true, check: checks.checkNextLink },
-      ],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-    403: {
-      mediaType: 'application/problem+json',
-      headers: [
-        { name: 'www-authenticate', required: false, check: checks.checkNextLink },
-      ],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-    404: {
-      mediaType: 'application/problem+json',
-      headers: [],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-    406: {
-      mediaType: 'application/problem+json',
-      headers: [],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-    429: {
-      mediaType: 'application/problem+json',
-      headers: [
-        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
-        { name: 'ratelimit', required: false, check: checks.checkNextLink },
-        { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
-      ],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-    431: {
-      mediaType: 'application/problem+json',
-      headers: [],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-    503: {
-      mediaType: 'application/problem+json',
-      headers: [
-        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
-      ],
-      content: { 'application/problem+json': checks.checkProblem },
-    },
-  },
   replaceDrugLists: {
     204: {
       mediaType: undefined,
@@ -1872,6 +1815,63 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       content: { 'application/problem+json': checks.checkProblem },
     },
     422: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    429: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+        { name: 'ratelimit', required: false, check: checks.checkNextLink },
+        { name: 'ratelimit-policy', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    431: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    503: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'retry-after', required: true, check: checks.checkRetryAfter },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+  },
+  getDrugLists: {
+    200: {
+      mediaType: 'application/json',
+      headers: [],
+      content: { 'application/json': checks.checkDrugLists },
+    },
+    400: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    401: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: true, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    403: {
+      mediaType: 'application/problem+json',
+      headers: [
+        { name: 'www-authenticate', required: false, check: checks.checkNextLink },
+      ],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    404: {
+      mediaType: 'application/problem+json',
+      headers: [],
+      content: { 'application/problem+json': checks.checkProblem },
+    },
+    406: {
       mediaType: 'application/problem+json',
       headers: [],
       content: { 'application/problem+json': checks.checkProblem },

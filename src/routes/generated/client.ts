@@ -15,9 +15,6 @@ interface Routes {
         readonly put: Route<'replacePlan'>;
         readonly patch: Route<'patchPlan'>;
         readonly delete: Route<'deletePlan'>;
-        readonly indexing: {
-          readonly get: Route<'getIndexing'>;
-        };
         readonly revisions: {
           readonly get: Route<'listRevisions'>;
           readonly ':revision': {
@@ -32,6 +29,9 @@ interface Routes {
         };
         readonly findings: {
           readonly get: Route<'getFindings'>;
+        };
+        readonly indexing: {
+          readonly get: Route<'getIndexing'>;
         };
       };
     };
@@ -74,8 +74,8 @@ interface Routes {
           };
           readonly 'drug-lists': {
             readonly ':issuerId': {
-              readonly get: Route<'getDrugLists'>;
               readonly put: Route<'replaceDrugLists'>;
+              readonly get: Route<'getDrugLists'>;
             };
           };
         };

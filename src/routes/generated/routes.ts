@@ -142,16 +142,6 @@ export function createRoutes<Context>(
         },
       },
     })
-    .get('/v1/plans/:objectId/indexing', answer('getIndexing'), {
-      operation: { id: 'getIndexing', path: '/v1/plans/{objectId}/indexing', answers: answers.getIndexing },
-      scopes: ['plans:read'],
-      produces: ['application/json'],
-      parameters: inputs.getIndexingInput.parameters,
-    })
-    .all('/v1/plans/:objectId/indexing', () => undefined, {
-      parse: 'none',
-      methods: { path: '/v1/plans/{objectId}/indexing', allow: 'GET, HEAD, OPTIONS', accepts: {} },
-    })
     .get('/v1/plans/:objectId/revisions', answer('listRevisions'), {
       operation: { id: 'listRevisions', path: '/v1/plans/{objectId}/revisions', answers: answers.listRevisions },
       scopes: ['plans:read'],
@@ -209,6 +199,16 @@ export function createRoutes<Context>(
     .all('/v1/plans/:objectId/findings', () => undefined, {
       parse: 'none',
       methods: { path: '/v1/plans/{objectId}/findings', allow: 'GET, HEAD, OPTIONS', accepts: {} },
+    })
+    .get('/v1/plans/:objectId/indexing', answer('getIndexing'), {
+      operation: { id: 'getIndexing', path: '/v1/plans/{objectId}/indexing', answers: answers.getIndexing },
+      scopes: ['plans:read'],
+      produces: ['application/json'],
+      parameters: inputs.getIndexingInput.parameters,
+    })
+    .all('/v1/plans/:objectId/indexing', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/plans/{objectId}/indexing', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     })
     .post('/v1/transactions', answer('createTransaction'), {
       operation: { id: 'createTransaction', path: '/v1/transactions', answers: answers.createTransaction },
@@ -289,12 +289,6 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: { path: '/v1/markets/{state}/{planYear}/positions', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     })
-    .get('/v1/markets/:state/:planYear/drug-lists/:issuerId', answer('getDrugLists'), {
-      operation: { id: 'getDrugLists', path: '/v1/markets/{state}/{planYear}/drug-lists/{issuerId}', answers: answers.getDrugLists },
-      scopes: ['plans:read'],
-      produces: ['application/json'],
-      parameters: inputs.getDrugListsInput.parameters,
-    })
     .put('/v1/markets/:state/:planYear/drug-lists/:issuerId', answer('replaceDrugLists'), {
       operation: { id: 'replaceDrugLists', path: '/v1/markets/{state}/{planYear}/drug-lists/{issuerId}', answers: answers.replaceDrugLists },
       scopes: ['plans:write'],
@@ -302,6 +296,12 @@ export function createRoutes<Context>(
       parameters: inputs.replaceDrugListsInput.parameters,
       requestBody: inputs.replaceDrugListsInput.requestBody,
       parse: 'none',
+    })
+    .get('/v1/markets/:state/:planYear/drug-lists/:issuerId', answer('getDrugLists'), {
+      operation: { id: 'getDrugLists', path: '/v1/markets/{state}/{planYear}/drug-lists/{issuerId}', answers: answers.getDrugLists },
+      scopes: ['plans:read'],
+      produces: ['application/json'],
+      parameters: inputs.getDrugListsInput.parameters,
     })
     .all('/v1/markets/:state/:planYear/drug-lists/:issuerId', () => undefined, {
       parse: 'none',

@@ -1,0 +1,39 @@
+/** Changes of the contract as CONTRIBUTING.md describes them. Each adds its second text after the first. */
+const copayMax = [
+  `        copay: { $ref: '#/components/schemas/Amount' }
+        _org: { $ref: '#/components/schemas/Org' }
+`,
+  `        copayMax: { type: number, format: double, minimum: 0, x-index: { type: double } }
+`,
+] as const;
+
+const riders = [
+  `          x-index: { relation: benefit }
+`,
+  `        riders:
+          type: array
+          maxItems: 50
+          items: { $ref: '#/components/schemas/Rider' }
+          x-index: { relation: rider }
+    Rider:
+      type: object
+      description: Optional coverage for an extra fee.
+      additionalProperties: false
+      required: [_org, objectId, objectType, monthlyFee]
+      x-index: { id: objectId }
+      properties:
+        _org: { $ref: '#/components/schemas/Org' }
+        objectId: { $ref: '#/components/schemas/ObjectId' }
+        objectType: { type: string, const: rider, x-index: { type: keyword } }
+        monthlyFee: { $ref: '#/components/schemas/Amount' }
+`,
+] as const;
+
+/** Returns the contract with the property `copayMax` and the child type `Rider`. */
+export function evolve(contract: string): string {
+  return [copayMax, riders].reduce((text, [place, added]) => {
+    const parts = text.split(place);
+    if (parts.length !== 2) throw new Error(`The contract has this ${parts.length - 1} times: ${place}`);
+    return parts.join(place + added);
+  }, contract);
+}
