@@ -17,7 +17,7 @@ info:
     4. **Quote** the plans of a fictional market for a family in Houston with `createQuote`.
 
     The other examples work from top to bottom, and say when they need a value from an earlier response. For those under
-    `operations`, check Operator when you sign in. The examples really write, so do not run them on your own plans.
+    `operations`, sign in as an operator. The examples really write, so do not run them on your own plans.
 
     **Concurrency.** `PUT`, `PATCH` and `DELETE` require the plan's current `ETag` in `If-Match`, so you cannot
     overwrite a change that you have not seen.

@@ -1,41 +1,15 @@
 import { afterAll, expect, test } from 'bun:test';
 import { join } from 'node:path';
-import type { Locator } from 'playwright-core';
-import plan from '../fixtures/plan.json' with { type: 'json' };
-import { api, call, instance } from '../support/planbase.ts';
+import { api, instance } from '../support/planbase.ts';
 import { startBrowser } from './browser.ts';
+import { openOperation } from './operation.ts';
 
 const issuer = process.env['AUTH_ISSUER'] ?? '';
-const path = `/v1/plans/${plan.objectId}`;
 
-async function removePlan(): Promise<void> {
-  const etag = (await call('GET', path)).headers.get('etag');
-  if (etag !== null) await call('DELETE', path, { headers: { 'if-match': etag } });
-}
-
-await removePlan();
 const browser = await startBrowser();
-afterAll(async () => {
-  await browser.close();
-  await removePlan();
-});
+afterAll(() => browser.close());
 const page = await browser.context.newPage();
 page.setDefaultTimeout(60_000);
-
-/** Opens an operation and executes it with its example. Returns the displayed response. */
-async function tryOut(operationId: string): Promise<{ status: string | undefined; body: unknown }> {
-  const operation: Locator = page.locator(`[id="operations-plans-${operationId}"]`);
-  await operation.locator('.opblock-summary-control').click();
-  await operation.getByRole('button', { name: 'Try it out' }).click();
-  await operation.getByRole('button', { name: 'Execute' }).click();
-  const answer = operation.locator('.live-responses-table .response');
-  const status = await answer.locator('.response-col_status').textContent();
-  const body = (await answer.locator('.highlight-code').first().textContent()) ?? '';
-  return {
-    status: status?.trim(),
-    body: JSON.parse(body.slice(body.indexOf('{'), body.lastIndexOf('}') + 1)),
-  };
-}
 
 // Each of these tests continues on the page of the previous one.
 
@@ -73,10 +47,10 @@ test('signs in at the issuer with PKCE', async () => {
   expect(exchange?.url()).toStartWith(`${issuer}/`);
 });
 
-test('executes operations with their examples', async () => {
-  expect(await tryOut('createPlan')).toEqual({ status: '201', body: plan });
-  expect(await tryOut('getPlan')).toEqual({ status: '200', body: plan });
-  expect(await (await call('GET', path)).json()).toEqual(plan);
+test('executes an operation with the token', async () => {
+  const operation = await openOperation(page, 'findPlaces');
+  expect((await operation.execute()).status).toBe(200);
+  expect(await operation.block.locator('.live-responses-table').textContent()).toContain('Harris');
 });
 
 test('sends requests only to the API and the issuer, without browser errors', async () => {

@@ -42,6 +42,20 @@ const issuerParameters = () => ({
   },
 });
 
+/** Highlighting a response as long as an export would freeze the page. */
+const maxHighlighted = 50_000;
+const plainLongTexts = () => ({
+  wrapComponents: {
+    SyntaxHighlighter:
+      (Original, { React, getComponent }) =>
+      (props) =>
+        React.createElement(
+          props.children?.length > maxHighlighted ? getComponent('PlainTextViewer') : Original,
+          props,
+        ),
+  },
+});
+
 // Wide tables scroll by themselves, so that the page fits a phone.
 const styles = new CSSStyleSheet();
 styles.replaceSync('.swagger-ui .responses-inner { overflow-x: auto }');
@@ -56,7 +70,7 @@ window.SwaggerUIBundle = (options) => {
     url: '/docs/openapi.json',
     oauth2RedirectUrl: new URL('/docs/oauth2-redirect.html', location.href).href,
     presets: [createSwaggerUi.presets.apis],
-    plugins: [contractLinks, issuerParameters],
+    plugins: [contractLinks, issuerParameters, plainLongTexts],
     layout: 'BaseLayout',
   });
   // A public client has no secret, but uses PKCE (RFC 7636).

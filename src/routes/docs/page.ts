@@ -30,6 +30,8 @@ export async function createPage({ info }: ContractDocument, { clientId, scopes 
     documentation: { info: { title: text(title), description: text(summary), version: '' } },
     swaggerOptions: {
       deepLinking: true,
+      // Descriptions refer to operations by these names.
+      displayOperationId: true,
       displayRequestDuration: true,
       defaultModelsExpandDepth: 0,
     },

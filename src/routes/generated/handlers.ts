@@ -135,17 +135,6 @@ export interface Requests {
     /** Aborted when the client disconnects before the response is complete. */
     readonly signal: ClientSignal;
   };
-  getIndexing: {
-    readonly params: { readonly objectId: operations['getIndexing']['parameters']['path']['objectId']; };
-    readonly query: Readonly<Record<never, never>>;
-    readonly headers: Readonly<Record<never, never>>;
-    readonly body: undefined;
-    readonly principal: Principal;
-    /** A W3C traceparent. */
-    readonly trace: string;
-    /** Aborted when the client disconnects before the response is complete. */
-    readonly signal: ClientSignal;
-  };
   listRevisions: {
     readonly params: { readonly objectId: operations['listRevisions']['parameters']['path']['objectId']; };
     readonly query: { readonly limit: NonNullable<NonNullable<operations['listRevisions']['parameters']['query']>['limit']>; readonly cursor?: NonNullable<NonNullable<operations['listRevisions']['parameters']['query']>['cursor']>; readonly hasChangeSets: NonNullable<NonNullable<operations['listRevisions']['parameters']['query']>['hasChangeSets']>; };
@@ -192,6 +181,17 @@ export interface Requests {
   };
   getFindings: {
     readonly params: { readonly objectId: operations['getFindings']['parameters']['path']['objectId']; };
+    readonly query: Readonly<Record<never, never>>;
+    readonly headers: Readonly<Record<never, never>>;
+    readonly body: undefined;
+    readonly principal: Principal;
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
+  getIndexing: {
+    readonly params: { readonly objectId: operations['getIndexing']['parameters']['path']['objectId']; };
     readonly query: Readonly<Record<never, never>>;
     readonly headers: Readonly<Record<never, never>>;
     readonly body: undefined;
@@ -278,22 +278,22 @@ export interface Requests {
     /** Aborted when the client disconnects before the response is complete. */
     readonly signal: ClientSignal;
   };
-  getDrugLists: {
-    readonly params: { readonly state: operations['getDrugLists']['parameters']['path']['state']; readonly planYear: operations['getDrugLists']['parameters']['path']['planYear']; readonly issuerId: operations['getDrugLists']['parameters']['path']['issuerId']; };
-    readonly query: { readonly org?: NonNullable<NonNullable<operations['getDrugLists']['parameters']['query']>['org']>; };
+  replaceDrugLists: {
+    readonly params: { readonly state: operations['replaceDrugLists']['parameters']['path']['state']; readonly planYear: operations['replaceDrugLists']['parameters']['path']['planYear']; readonly issuerId: operations['replaceDrugLists']['parameters']['path']['issuerId']; };
+    readonly query: { readonly org?: NonNullable<NonNullable<operations['replaceDrugLists']['parameters']['query']>['org']>; };
     readonly headers: Readonly<Record<never, never>>;
-    readonly body: undefined;
+    readonly body: operations['replaceDrugLists']['requestBody']['content']['application/json'];
     readonly principal: Principal;
     /** A W3C traceparent. */
     readonly trace: string;
     /** Aborted when the client disconnects before the response is complete. */
     readonly signal: ClientSignal;
   };
-  replaceDrugLists: {
-    readonly params: { readonly state: operations['replaceDrugLists']['parameters']['path']['state']; readonly planYear: operations['replaceDrugLists']['parameters']['path']['planYear']; readonly issuerId: operations['replaceDrugLists']['parameters']['path']['issuerId']; };
-    readonly query: { readonly org?: NonNullable<NonNullable<operations['replaceDrugLists']['parameters']['query']>['org']>; };
+  getDrugLists: {
+    readonly params: { readonly state: operations['getDrugLists']['parameters']['path']['state']; readonly planYear: operations['getDrugLists']['parameters']['path']['planYear']; readonly issuerId: operations['getDrugLists']['parameters']['path']['issuerId']; };
+    readonly query: { readonly org?: NonNullable<NonNullable<operations['getDrugLists']['parameters']['query']>['org']>; };
     readonly headers: Readonly<Record<never, never>>;
-    readonly body: operations['replaceDrugLists']['requestBody']['content']['application/json'];
+    readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */
     readonly trace: string;
@@ -637,16 +637,6 @@ export interface Answers {
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['deletePlan']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['deletePlan']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['deletePlan']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable' | 'outcome-unknown', Only<{ readonly 'retry-after': operations['deletePlan']['responses'][503]['headers']['Retry-After'] }>>;
-  getIndexing: 
-    | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getIndexing']['responses'][200]['content']['application/json']> }
-    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
-    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['getIndexing']['responses'][401]['headers']['WWW-Authenticate'] }>>
-    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getIndexing']['responses'][403]['headers']['WWW-Authenticate']> }>>
-    | ProblemAnswer<'not-found', Only<NoHeaders>>
-    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
-    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getIndexing']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getIndexing']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getIndexing']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
-    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getIndexing']['responses'][503]['headers']['Retry-After'] }>>;
   listRevisions: 
     | { readonly status: 200; readonly headers?: Only<{ readonly link?: NonNullable<operations['listRevisions']['responses'][200]['headers']['Link']> }>; readonly body: Body<operations['listRevisions']['responses'][200]['content']['application/json']> }
     | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
@@ -703,6 +693,16 @@ export interface Answers {
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getFindings']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getFindings']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getFindings']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getFindings']['responses'][503]['headers']['Retry-After'] }>>;
+  getIndexing: 
+    | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getIndexing']['responses'][200]['content']['application/json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['getIndexing']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getIndexing']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-found', Only<NoHeaders>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getIndexing']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getIndexing']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getIndexing']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getIndexing']['responses'][503]['headers']['Retry-After'] }>>;
   createTransaction: 
     | { readonly status: 200; readonly headers: Only<{ readonly 'change-token': operations['createTransaction']['responses'][200]['headers']['Change-Token']; readonly 'idempotency-replayed'?: NonNullable<operations['createTransaction']['responses'][200]['headers']['Idempotency-Replayed']>; readonly 'indexing-state'?: NonNullable<operations['createTransaction']['responses'][200]['headers']['Indexing-State']>; readonly 'preference-applied'?: NonNullable<operations['createTransaction']['responses'][200]['headers']['Preference-Applied']> }>; readonly body: Body<operations['createTransaction']['responses'][200]['content']['application/json']> }
     | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
@@ -781,16 +781,6 @@ export interface Answers {
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['listPositions']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['listPositions']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['listPositions']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['listPositions']['responses'][503]['headers']['Retry-After'] }>>;
-  getDrugLists: 
-    | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getDrugLists']['responses'][200]['content']['application/json']> }
-    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
-    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['getDrugLists']['responses'][401]['headers']['WWW-Authenticate'] }>>
-    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getDrugLists']['responses'][403]['headers']['WWW-Authenticate']> }>>
-    | ProblemAnswer<'not-found', Only<NoHeaders>>
-    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
-    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getDrugLists']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getDrugLists']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getDrugLists']['responses'][429]['headers']['RateLimit-Policy']> }>>
-    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
-    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getDrugLists']['responses'][503]['headers']['Retry-After'] }>>;
   replaceDrugLists: 
     | { readonly status: 204; readonly headers: Only<{ readonly 'change-token': operations['replaceDrugLists']['responses'][204]['headers']['Change-Token'] }>; readonly body?: undefined }
     | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
@@ -804,6 +794,16 @@ export interface Answers {
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['replaceDrugLists']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['replaceDrugLists']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['replaceDrugLists']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable' | 'outcome-unknown', Only<{ readonly 'retry-after': operations['replaceDrugLists']['responses'][503]['headers']['Retry-After'] }>>;
+  getDrugLists: 
+    | { readonly status: 200; readonly headers?: Only<NoHeaders>; readonly body: Body<operations['getDrugLists']['responses'][200]['content']['application/json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['getDrugLists']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['getDrugLists']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-found', Only<NoHeaders>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['getDrugLists']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['getDrugLists']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['getDrugLists']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['getDrugLists']['responses'][503]['headers']['Retry-After'] }>>;
   getDrugNames: 
     | { readonly status: 200; readonly headers: Only<{ readonly etag: operations['getDrugNames']['responses'][200]['headers']['ETag']; readonly 'cache-control': operations['getDrugNames']['responses'][200]['headers']['Cache-Control']; readonly vary: operations['getDrugNames']['responses'][200]['headers']['Vary']; readonly 'content-encoding'?: NonNullable<operations['getDrugNames']['responses'][200]['headers']['Content-Encoding']> }>; readonly body: Body<operations['getDrugNames']['responses'][200]['content']['application/json']> }
     | { readonly status: 304; readonly headers: Only<{ readonly etag: operations['getDrugNames']['responses'][304]['headers']['ETag']; readonly 'cache-control': operations['getDrugNames']['responses'][304]['headers']['Cache-Control']; readonly vary: operations['getDrugNames']['responses'][304]['headers']['Vary'] }>; readonly body?: undefined }

@@ -144,12 +144,6 @@ export const deletePlanInput = {
   ],
 } as const;
 
-export const getIndexingInput = {
-  parameters: [
-    { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
-  ],
-} as const;
-
 export const listRevisionsInput = {
   parameters: [
     { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
@@ -190,6 +184,12 @@ export const getDifferenceInput = {
 } as const;
 
 export const getFindingsInput = {
+  parameters: [
+    { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
+  ],
+} as const;
+
+export const getIndexingInput = {
   parameters: [
     { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },
   ],
@@ -275,15 +275,6 @@ export const listPositionsInput = {
   ],
 } as const;
 
-export const getDrugListsInput = {
-  parameters: [
-    { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
-    { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
-    { in: 'path', name: 'issuerId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkListPlansQueryZipCode },
-    { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
-  ],
-} as const;
-
 export const replaceDrugListsInput = {
   parameters: [
     { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
@@ -292,6 +283,15 @@ export const replaceDrugListsInput = {
     { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
   ],
   requestBody: { content: { 'application/json': checks.checkDrugLists }, maxBytes: 4194304 },
+} as const;
+
+export const getDrugListsInput = {
+  parameters: [
+    { in: 'path', name: 'state', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkState },
+    { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
+    { in: 'path', name: 'issuerId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkListPlansQueryZipCode },
+    { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
+  ],
 } as const;
 
 export const getDrugNamesInput = {

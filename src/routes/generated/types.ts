@@ -15,7 +15,7 @@ export interface paths {
         put?: never;
         /**
          * Create a plan
-         * @description Creates a plan and everything in it. Every `objectId` must be unique across the store, or the request fails with 409 `object-owned`. That includes services, even if other plans cover the same ones, so prefix the IDs in a plan with the plan's own ID, as in `example.com:P-100:2026:eye-exam`. To identify the same service across plans, use the benefit's `code`. The new plan becomes searchable within about a second; send `Prefer: wait=5` to wait for that. To try the example on a development instance, delete the existing example plan first (`deletePlan` with `If-Match: *`).
+         * @description Creates a plan and everything in it. Every `objectId` must be unique across the store, or the request fails with 409 `object-owned`. That includes services, even if other plans cover the same ones, so prefix the IDs in a plan with the plan's own ID, as in `example.com:P-100:2026:eye-exam`. To identify the same service across plans, use the benefit's `code`. The new plan becomes searchable within about a second; send `Prefer: wait=5` to wait for that.
          */
         post: operations["createPlan"];
         delete?: never;
@@ -129,7 +129,10 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
-                /** @description The plan's `objectId`, percent-encoded. */
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
                 objectId: components["parameters"]["PlanId"];
             };
             cookie?: never;
@@ -144,6 +147,8 @@ export interface paths {
          * @description Replaces the whole plan if its `ETag` is in `If-Match`. With `If-None-Match: *` instead, creates the plan if it does not exist. Sending an unchanged plan keeps its revision. `objectId` and `_org` cannot be changed.
          *
          *     If you get no response, retry; these preconditions keep the request from being applied twice. With an `Idempotency-Key`, the retry returns the original response. Without one, a 412 may mean that the first request succeeded, so read the plan to check.
+         *
+         *     To try the example, take the `ETag` from `getPlan`, with its quotes, as `If-Match`.
          */
         put: operations["replacePlan"];
         post?: never;
@@ -187,35 +192,15 @@ export interface paths {
         patch: operations["patchPlan"];
         trace?: never;
     };
-    "/v1/plans/{objectId}/indexing": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                /** @description The plan's `objectId`, percent-encoded. */
-                objectId: components["parameters"]["PlanId"];
-            };
-            cookie?: never;
-        };
-        /**
-         * Get the indexing status of a plan
-         * @description Reports whether the plan's latest write is searchable, and when it reached each stage. Also works for a recently deleted plan, until it has been removed from the index.
-         */
-        get: operations["getIndexing"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/v1/plans/{objectId}/revisions": {
         parameters: {
             query?: never;
             header?: never;
             path: {
-                /** @description The plan's `objectId`, percent-encoded. */
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
                 objectId: components["parameters"]["PlanId"];
             };
             cookie?: never;
@@ -238,9 +223,12 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
-                /** @description The plan's `objectId`, percent-encoded. */
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
                 objectId: components["parameters"]["PlanId"];
-                /** @description The revision number. */
+                /** @description The revision number. To try it, take the first `revision` from `listRevisions`. */
                 revision: components["parameters"]["Revision"];
             };
             cookie?: never;
@@ -263,9 +251,12 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
-                /** @description The plan's `objectId`, percent-encoded. */
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
                 objectId: components["parameters"]["PlanId"];
-                /** @description The revision number. */
+                /** @description The revision number. To try it, take the first `revision` from `listRevisions`. */
                 revision: components["parameters"]["Revision"];
             };
             cookie?: never;
@@ -280,6 +271,9 @@ export interface paths {
          *     - If later revisions changed the same values, the response is 409 `undo-conflict`, and `errors` lists them.
          *     - Undoing a deletion restores the plan. Omit `If-Match`, because there is no current plan.
          *     - Undoing the plan's creation returns 409 `undo-conflict`. Delete the plan instead.
+         *
+         *     After the example of `deletePlan`, the plan's newest revision is its deletion, so undoing it restores the plan
+         *     for the next examples.
          */
         post: operations["undoRevision"];
         delete?: never;
@@ -293,7 +287,10 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
-                /** @description The plan's `objectId`, percent-encoded. */
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
                 objectId: components["parameters"]["PlanId"];
             };
             cookie?: never;
@@ -316,7 +313,10 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
-                /** @description The plan's `objectId`, percent-encoded. */
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
                 objectId: components["parameters"]["PlanId"];
             };
             cookie?: never;
@@ -326,6 +326,32 @@ export interface paths {
          * @description Lists what is against federal law or unusual in the plan and its other variants, such as an out-of-pocket maximum above the year's limit. The other variants are the plans of the same organization and year whose `objectId` differs only in the variant. Findings are warnings: no write is refused because of them. Dental plans have none.
          */
         get: operations["getFindings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/plans/{objectId}/indexing": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
+                objectId: components["parameters"]["PlanId"];
+            };
+            cookie?: never;
+        };
+        /**
+         * Get the indexing status of a plan
+         * @description Reports whether the plan's latest write is searchable, and when it reached each stage. Also works for a recently deleted plan, until it has been removed from the index.
+         */
+        get: operations["getIndexing"];
         put?: never;
         post?: never;
         delete?: never;
@@ -538,7 +564,7 @@ export interface paths {
         get: operations["getDrugNames"];
         /**
          * Replace the names of all drugs
-         * @description To remove them, send no `items`. The `import` command converts a release of RxTerms to this form.
+         * @description To remove them, send no `items`. The `import` command converts a release of RxTerms to this form. The example leaves only one drug, so save the response of `getDrugNames` first if you want the others back.
          */
         put: operations["replaceDrugNames"];
         post?: never;
@@ -648,7 +674,7 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
-                /** @description The ID of the dead letter. */
+                /** @description A `deadLetterId` from `listDeadLetters`. A healthy instance has none. */
                 deadLetterId: components["parameters"]["DeadLetterId"];
             };
             cookie?: never;
@@ -675,7 +701,7 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
-                /** @description The ID of the dead letter. */
+                /** @description A `deadLetterId` from `listDeadLetters`. A healthy instance has none. */
                 deadLetterId: components["parameters"]["DeadLetterId"];
             };
             cookie?: never;
@@ -1308,17 +1334,17 @@ export interface components {
         /** @description Any object in a plan. */
         PlanObject: components["schemas"]["Plan"] | components["schemas"]["PlanService"] | components["schemas"]["Service"] | components["schemas"]["MemberCostShare"] | components["schemas"]["Benefit"];
         /**
-         * @description A partial plan. Objects are matched by `objectId`.
+         * @description A partial plan. Objects are matched by `objectId`. For a typed client, `PartialPlan` has its properties.
          * @example {
-         *       "objectId": "12xvxc345ssdsds-508",
-         *       "planType": "outOfNetwork"
+         *       "objectId": "maple-silver",
+         *       "planType": "PPO"
          *     }
          */
         PlanMerge: {
             [key: string]: unknown;
         };
         /**
-         * @description JSON Merge Patch (RFC 7396). Null removes a property. A list replaces the entire stored list.
+         * @description JSON Merge Patch (RFC 7396). Null removes a property. A list replaces the entire stored list. For a typed client, `PlanMergePatch` has its properties at every level.
          * @example {
          *       "planType": "outOfNetwork"
          *     }
@@ -4213,7 +4239,7 @@ export interface components {
             score: number | null;
             /** @description The values that the hit was sorted by. Dates are milliseconds since 1970. */
             sort?: (string | number | boolean | null)[];
-            /** @description The object's fields, without its nested objects. */
+            /** @description The object's fields, without its nested objects. For a typed client, `HitSource` has their types. */
             source?: {
                 [key: string]: unknown;
             };
@@ -4279,6 +4305,221 @@ export interface components {
             /** Format: int64 */
             docCount: number;
             aggregations?: components["schemas"]["SearchBuckets"];
+        };
+        /** @description The type of a hit's `source`. A hit has only the fields of its relation that `_source` selects. */
+        HitSource: {
+            _org?: string;
+            objectId?: string;
+            objectType?: string;
+            planType?: string;
+            creationDate?: string;
+            planName?: string;
+            issuer?: string;
+            planYear?: number;
+            validFrom?: string;
+            validTo?: string;
+            state?: string;
+            market?: string;
+            metalLevel?: string;
+            /** Format: double */
+            birthCost?: number;
+            /** Format: double */
+            diabetesCost?: number;
+            /** Format: double */
+            fractureCost?: number;
+            /** Format: double */
+            deductible?: number;
+            /** Format: double */
+            copay?: number;
+            /** Format: double */
+            familyDeductible?: number;
+            /** Format: double */
+            drugDeductible?: number;
+            /** Format: double */
+            familyDrugDeductible?: number;
+            /** Format: double */
+            outOfPocketLimit?: number;
+            /** Format: double */
+            familyOutOfPocketLimit?: number;
+            /** Format: double */
+            familyDeductiblePerPerson?: number;
+            /** Format: double */
+            familyDrugDeductiblePerPerson?: number;
+            /** Format: double */
+            familyOutOfPocketLimitPerPerson?: number;
+            name?: string;
+            code?: string;
+            covered?: boolean;
+            /** Format: double */
+            coinsurance?: number;
+            /** @enum {string} */
+            deductibleApplies?: "no" | "first" | "also";
+        };
+        /** @description The type of a `patchPlan` body that is sent as `application/json`. An object that the plan does not have yet must be complete. */
+        PartialPlan: {
+            planCostShares?: {
+                deductible?: components["schemas"]["Amount"];
+                copay?: components["schemas"]["Amount"];
+                _org?: components["schemas"]["Org"];
+                objectId?: components["schemas"]["ObjectId"];
+                /** @constant */
+                objectType?: "membercostshare";
+                familyDeductible?: components["schemas"]["Amount"];
+                drugDeductible?: components["schemas"]["Amount"];
+                familyDrugDeductible?: components["schemas"]["Amount"];
+                outOfPocketLimit?: components["schemas"]["Amount"];
+                familyOutOfPocketLimit?: components["schemas"]["Amount"];
+                familyDeductiblePerPerson?: components["schemas"]["Amount"];
+                familyDrugDeductiblePerPerson?: components["schemas"]["Amount"];
+                familyOutOfPocketLimitPerPerson?: components["schemas"]["Amount"];
+                otherTiers?: components["schemas"]["PlanTier"][];
+            };
+            linkedPlanServices?: {
+                linkedService?: {
+                    _org?: components["schemas"]["Org"];
+                    objectId?: components["schemas"]["ObjectId"];
+                    /** @constant */
+                    objectType?: "service";
+                    name?: string;
+                };
+                planserviceCostShares?: {
+                    deductible?: components["schemas"]["Amount"];
+                    copay?: components["schemas"]["Amount"];
+                    _org?: components["schemas"]["Org"];
+                    objectId?: components["schemas"]["ObjectId"];
+                    /** @constant */
+                    objectType?: "membercostshare";
+                    familyDeductible?: components["schemas"]["Amount"];
+                    drugDeductible?: components["schemas"]["Amount"];
+                    familyDrugDeductible?: components["schemas"]["Amount"];
+                    outOfPocketLimit?: components["schemas"]["Amount"];
+                    familyOutOfPocketLimit?: components["schemas"]["Amount"];
+                    familyDeductiblePerPerson?: components["schemas"]["Amount"];
+                    familyDrugDeductiblePerPerson?: components["schemas"]["Amount"];
+                    familyOutOfPocketLimitPerPerson?: components["schemas"]["Amount"];
+                    otherTiers?: components["schemas"]["PlanTier"][];
+                };
+                _org?: components["schemas"]["Org"];
+                objectId: components["schemas"]["ObjectId"];
+                /** @constant */
+                objectType?: "planservice";
+            }[];
+            _org?: components["schemas"]["Org"];
+            objectId?: components["schemas"]["ObjectId"];
+            /** @constant */
+            objectType?: "plan";
+            planType?: string;
+            creationDate?: components["schemas"]["CalendarDate"];
+            planName?: string;
+            issuer?: string;
+            planYear?: number;
+            validFrom?: components["schemas"]["Day"];
+            validTo?: components["schemas"]["Day"];
+            state?: components["schemas"]["State"];
+            market?: components["schemas"]["Label"];
+            metalLevel?: components["schemas"]["Label"];
+            documents?: components["schemas"]["Documents"];
+            attributes?: components["schemas"]["Attributes"];
+            premiums?: components["schemas"]["Premium"][];
+            /** Format: double */
+            ehbShare?: number;
+            /** @enum {string} */
+            offeredTo?: "adults" | "children";
+            birthCost?: components["schemas"]["Amount"];
+            diabetesCost?: components["schemas"]["Amount"];
+            fractureCost?: components["schemas"]["Amount"];
+            benefits?: {
+                _org?: components["schemas"]["Org"];
+                objectId: components["schemas"]["ObjectId"];
+                /** @constant */
+                objectType?: "benefit";
+                code?: string;
+                name?: string;
+                covered?: boolean;
+                copay?: components["schemas"]["Amount"];
+                coinsurance?: components["schemas"]["Coinsurance"];
+                per?: components["schemas"]["Per"];
+                deductibleApplies?: components["schemas"]["DeductibleApplies"];
+                text?: components["schemas"]["PriceText"];
+                otherTiers?: components["schemas"]["BenefitTier"][];
+                limit?: {
+                    /** Format: double */
+                    quantity?: number;
+                    unit?: string;
+                    period?: string;
+                };
+                freeVisits?: number;
+                copayVisits?: number;
+                maxCopayDays?: number;
+                /** Format: double */
+                maxCoinsurance?: number;
+                isExcludedFromOutOfPocketLimit?: boolean;
+                exclusions?: string;
+                notes?: string;
+            }[];
+        };
+        /** @description The type of a `patchPlan` body that is sent as `application/merge-patch+json`. */
+        PlanMergePatch: {
+            planCostShares?: {
+                /** Format: double */
+                deductible?: number;
+                /** Format: double */
+                copay?: number;
+                _org?: string;
+                objectId?: string;
+                /** @constant */
+                objectType?: "membercostshare";
+                /** Format: double */
+                familyDeductible?: number | null;
+                /** Format: double */
+                drugDeductible?: number | null;
+                /** Format: double */
+                familyDrugDeductible?: number | null;
+                /** Format: double */
+                outOfPocketLimit?: number | null;
+                /** Format: double */
+                familyOutOfPocketLimit?: number | null;
+                /** Format: double */
+                familyDeductiblePerPerson?: number | null;
+                /** Format: double */
+                familyDrugDeductiblePerPerson?: number | null;
+                /** Format: double */
+                familyOutOfPocketLimitPerPerson?: number | null;
+                otherTiers?: components["schemas"]["PlanTier"][] | null;
+            };
+            linkedPlanServices?: components["schemas"]["PlanService"][];
+            _org?: string;
+            objectId?: string;
+            /** @constant */
+            objectType?: "plan";
+            planType?: string;
+            creationDate?: string;
+            planName?: string | null;
+            issuer?: string | null;
+            planYear?: number | null;
+            validFrom?: string | null;
+            validTo?: string | null;
+            state?: string | null;
+            market?: string | null;
+            metalLevel?: string | null;
+            documents?: {
+                [key: string]: string | null;
+            } | null;
+            attributes?: {
+                [key: string]: string | null;
+            } | null;
+            premiums?: components["schemas"]["Premium"][] | null;
+            /** Format: double */
+            ehbShare?: number | null;
+            /** @enum {string|null} */
+            offeredTo?: "adults" | "children" | null;
+            /** Format: double */
+            birthCost?: number | null;
+            /** Format: double */
+            diabetesCost?: number | null;
+            /** Format: double */
+            fractureCost?: number | null;
+            benefits?: components["schemas"]["Benefit"][] | null;
         };
         Health: {
             /** @constant */
@@ -4648,13 +4889,16 @@ export interface components {
         };
     };
     parameters: {
-        /** @description The plan's `objectId`, percent-encoded. */
+        /**
+         * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+         * @example maple-silver
+         */
         PlanId: components["schemas"]["ObjectId"];
         /** @description The object's `objectId`, percent-encoded. */
         ObjectId: components["schemas"]["ObjectId"];
-        /** @description The revision number. */
+        /** @description The revision number. To try it, take the first `revision` from `listRevisions`. */
         Revision: components["schemas"]["RevisionNumber"];
-        /** @description The ID of the dead letter. */
+        /** @description A `deadLetterId` from `listDeadLetters`. A healthy instance has none. */
         DeadLetterId: components["schemas"]["DeadLetterId"];
         /** @description Only dead letters from this queue. */
         DeadLetterQueue: components["schemas"]["WorkQueue"];
@@ -4733,7 +4977,10 @@ export interface components {
          * @example "1511222400000000"
          */
         IfMatch: components["schemas"]["EntityTags"];
-        /** @description The `ETag` of the plan as you read it, a list of entity tags, or `*` for any. If the plan's current `ETag` does not match, the request returns 412. Without this header, it returns 428. */
+        /**
+         * @description The `ETag` of the plan as you read it, a list of entity tags, or `*` for any. If the plan's current `ETag` does not match, the request returns 412. Without this header, it returns 428.
+         * @example *
+         */
         RequiredIfMatch: components["schemas"]["EntityTags"];
         /**
          * @description One or more entity tags, or `*` for any. A read returns 304 if the plan's current `ETag` is among them. `PUT` with `*` only creates.
@@ -4981,6 +5228,43 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "objectId": "maple-silver",
+                 *       "objectType": "plan",
+                 *       "_org": "example.com",
+                 *       "planName": "Maple Silver 2000",
+                 *       "planType": "HMO",
+                 *       "creationDate": "2026-12-01",
+                 *       "planCostShares": {
+                 *         "objectId": "maple-silver:costs",
+                 *         "objectType": "membercostshare",
+                 *         "_org": "example.com",
+                 *         "deductible": 2000,
+                 *         "copay": 30
+                 *       },
+                 *       "linkedPlanServices": [
+                 *         {
+                 *           "objectId": "maple-silver:physical",
+                 *           "objectType": "planservice",
+                 *           "_org": "example.com",
+                 *           "linkedService": {
+                 *             "objectId": "maple-silver:physical:service",
+                 *             "objectType": "service",
+                 *             "_org": "example.com",
+                 *             "name": "Sports physical"
+                 *           },
+                 *           "planserviceCostShares": {
+                 *             "objectId": "maple-silver:physical:costs",
+                 *             "objectType": "membercostshare",
+                 *             "_org": "example.com",
+                 *             "deductible": 0,
+                 *             "copay": 30
+                 *           }
+                 *         }
+                 *       ]
+                 *     }
+                 */
                 "application/json": components["schemas"]["Plan"];
             };
         };
@@ -5276,7 +5560,10 @@ export interface operations {
                 "Cache-Control"?: components["parameters"]["CacheControl"];
             };
             path: {
-                /** @description The plan's `objectId`, percent-encoded. */
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
                 objectId: components["parameters"]["PlanId"];
             };
             cookie?: never;
@@ -5356,13 +5643,53 @@ export interface operations {
                 "Change-Set"?: components["parameters"]["ChangeSet"];
             };
             path: {
-                /** @description The plan's `objectId`, percent-encoded. */
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
                 objectId: components["parameters"]["PlanId"];
             };
             cookie?: never;
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "objectId": "maple-silver",
+                 *       "objectType": "plan",
+                 *       "_org": "example.com",
+                 *       "planName": "Maple Silver 2500",
+                 *       "planType": "HMO",
+                 *       "creationDate": "2026-12-01",
+                 *       "planCostShares": {
+                 *         "objectId": "maple-silver:costs",
+                 *         "objectType": "membercostshare",
+                 *         "_org": "example.com",
+                 *         "deductible": 2500,
+                 *         "copay": 30
+                 *       },
+                 *       "linkedPlanServices": [
+                 *         {
+                 *           "objectId": "maple-silver:physical",
+                 *           "objectType": "planservice",
+                 *           "_org": "example.com",
+                 *           "linkedService": {
+                 *             "objectId": "maple-silver:physical:service",
+                 *             "objectType": "service",
+                 *             "_org": "example.com",
+                 *             "name": "Sports physical"
+                 *           },
+                 *           "planserviceCostShares": {
+                 *             "objectId": "maple-silver:physical:costs",
+                 *             "objectType": "membercostshare",
+                 *             "_org": "example.com",
+                 *             "deductible": 0,
+                 *             "copay": 30
+                 *           }
+                 *         }
+                 *       ]
+                 *     }
+                 */
                 "application/json": components["schemas"]["Plan"];
             };
         };
@@ -5428,7 +5755,10 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The `ETag` of the plan as you read it, a list of entity tags, or `*` for any. If the plan's current `ETag` does not match, the request returns 412. Without this header, it returns 428. */
+                /**
+                 * @description The `ETag` of the plan as you read it, a list of entity tags, or `*` for any. If the plan's current `ETag` does not match, the request returns 412. Without this header, it returns 428.
+                 * @example *
+                 */
                 "If-Match": components["parameters"]["RequiredIfMatch"];
                 /**
                  * @description One or more entity tags, or `*` for any. A read returns 304 if the plan's current `ETag` is among them. `PUT` with `*` only creates.
@@ -5459,7 +5789,10 @@ export interface operations {
                 "Change-Set"?: components["parameters"]["ChangeSet"];
             };
             path: {
-                /** @description The plan's `objectId`, percent-encoded. */
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
                 objectId: components["parameters"]["PlanId"];
             };
             cookie?: never;
@@ -5493,7 +5826,10 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The `ETag` of the plan as you read it, a list of entity tags, or `*` for any. If the plan's current `ETag` does not match, the request returns 412. Without this header, it returns 428. */
+                /**
+                 * @description The `ETag` of the plan as you read it, a list of entity tags, or `*` for any. If the plan's current `ETag` does not match, the request returns 412. Without this header, it returns 428.
+                 * @example *
+                 */
                 "If-Match": components["parameters"]["RequiredIfMatch"];
                 /**
                  * @description One or more entity tags, or `*` for any. A read returns 304 if the plan's current `ETag` is among them. `PUT` with `*` only creates.
@@ -5524,7 +5860,10 @@ export interface operations {
                 "Change-Set"?: components["parameters"]["ChangeSet"];
             };
             path: {
-                /** @description The plan's `objectId`, percent-encoded. */
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
                 objectId: components["parameters"]["PlanId"];
             };
             cookie?: never;
@@ -5580,37 +5919,6 @@ export interface operations {
             503: components["responses"]["UnavailableOrUnknown"];
         };
     };
-    getIndexing: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                /** @description The plan's `objectId`, percent-encoded. */
-                objectId: components["parameters"]["PlanId"];
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description The indexing status. */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Indexing"];
-                };
-            };
-            400: components["responses"]["Malformed"];
-            401: components["responses"]["Unauthenticated"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            406: components["responses"]["NotAcceptable"];
-            429: components["responses"]["TooManyRequests"];
-            431: components["responses"]["HeadTooLarge"];
-            503: components["responses"]["Unavailable"];
-        };
-    };
     listRevisions: {
         parameters: {
             query?: {
@@ -5632,7 +5940,10 @@ export interface operations {
                 "Change-Token"?: components["parameters"]["ChangeToken"];
             };
             path: {
-                /** @description The plan's `objectId`, percent-encoded. */
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
                 objectId: components["parameters"]["PlanId"];
             };
             cookie?: never;
@@ -5664,9 +5975,12 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The plan's `objectId`, percent-encoded. */
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
                 objectId: components["parameters"]["PlanId"];
-                /** @description The revision number. */
+                /** @description The revision number. To try it, take the first `revision` from `listRevisions`. */
                 revision: components["parameters"]["Revision"];
             };
             cookie?: never;
@@ -5725,9 +6039,12 @@ export interface operations {
                 "Change-Set"?: components["parameters"]["ChangeSet"];
             };
             path: {
-                /** @description The plan's `objectId`, percent-encoded. */
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
                 objectId: components["parameters"]["PlanId"];
-                /** @description The revision number. */
+                /** @description The revision number. To try it, take the first `revision` from `listRevisions`. */
                 revision: components["parameters"]["Revision"];
             };
             cookie?: never;
@@ -5778,7 +6095,7 @@ export interface operations {
     getDifference: {
         parameters: {
             query?: {
-                /** @description The earlier revision. By default, the one before `to`. */
+                /** @description The earlier revision. By default, the one before `to`. To try it, take the last `revision` from `listRevisions`. */
                 from?: components["schemas"]["RevisionNumber"];
                 /** @description The later revision. By default, the current one. */
                 to?: components["schemas"]["RevisionNumber"];
@@ -5787,7 +6104,10 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description The plan's `objectId`, percent-encoded. */
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
                 objectId: components["parameters"]["PlanId"];
             };
             cookie?: never;
@@ -5818,7 +6138,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The plan's `objectId`, percent-encoded. */
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
                 objectId: components["parameters"]["PlanId"];
             };
             cookie?: never;
@@ -5832,6 +6155,40 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Findings"];
+                };
+            };
+            400: components["responses"]["Malformed"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getIndexing: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
+                 * @example maple-silver
+                 */
+                objectId: components["parameters"]["PlanId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The indexing status. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Indexing"];
                 };
             };
             400: components["responses"]["Malformed"];
@@ -6141,6 +6498,18 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "sources": [
+                 *         {
+                 *           "source": {
+                 *             "publisher": "Example Exchange",
+                 *             "landscape": "unchecked"
+                 *           }
+                 *         }
+                 *       ]
+                 *     }
+                 */
                 "application/json": components["schemas"]["MarketDeclaration"];
             };
         };
@@ -6575,7 +6944,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The ID of the dead letter. */
+                /** @description A `deadLetterId` from `listDeadLetters`. A healthy instance has none. */
                 deadLetterId: components["parameters"]["DeadLetterId"];
             };
             cookie?: never;
@@ -6606,7 +6975,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The ID of the dead letter. */
+                /** @description A `deadLetterId` from `listDeadLetters`. A healthy instance has none. */
                 deadLetterId: components["parameters"]["DeadLetterId"];
             };
             cookie?: never;
@@ -6635,7 +7004,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The ID of the dead letter. */
+                /** @description A `deadLetterId` from `listDeadLetters`. A healthy instance has none. */
                 deadLetterId: components["parameters"]["DeadLetterId"];
             };
             cookie?: never;
@@ -6726,7 +7095,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The ID that `startRebuild` returned. */
+                /** @description The `rebuildId` from `startRebuild`. */
                 rebuildId: components["schemas"]["RebuildId"];
             };
             cookie?: never;
@@ -6784,6 +7153,7 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /** @example {"objectId":"cedar-bronze","objectType":"plan","_org":"example.com","planType":"EPO","creationDate":"2026-12-01","linkedPlanServices":[],"planCostShares":{"objectId":"cedar-bronze:costs","objectType":"membercostshare","_org":"example.com","deductible":7000,"copay":50}} */
                 "application/x-ndjson": string | components["schemas"]["Plan"] | components["schemas"]["PlanAtRevision"] | components["schemas"]["PlanDeletion"];
             };
         };

@@ -406,8 +406,8 @@ function withArticle(type) {
 function counted(limit, unit) {
   return `${limit} ${unit}${limit === 1 ? "" : "s"}`;
 }
-var checkAge = validate1300;
-function validate1300(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAge = validate1315;
+function validate1315(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -418,11 +418,11 @@ function validate1300(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
     }
   }
-  validate1300.errors = vErrors;
+  validate1315.errors = vErrors;
   return errors === 0;
 }
-var checkAmount = validate1341;
-function validate1341(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAmount = validate1356;
+function validate1356(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -432,11 +432,11 @@ function validate1341(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate1341.errors = vErrors;
+  validate1356.errors = vErrors;
   return errors === 0;
 }
-var checkCacheControl = validate1301;
-function validate1301(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCacheControl = validate1316;
+function validate1316(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -445,27 +445,27 @@ function validate1301(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "private, no-cache") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "private, no-cache" }, message: "must be equal to constant" });
   }
-  validate1301.errors = vErrors;
+  validate1316.errors = vErrors;
   return errors === 0;
 }
-var checkCacheStatus = validate1302;
-var pattern353 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
-function validate1302(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCacheStatus = validate1317;
+var pattern376 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
+function validate1317(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern353.test(data)) {
+    if (!pattern376.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" }, message: 'must match pattern "' + "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1302.errors = vErrors;
+  validate1317.errors = vErrors;
   return errors === 0;
 }
-var checkChangeSetId = validate1342;
+var checkChangeSetId = validate1357;
 var pattern3 = new RegExp("^[A-Za-z0-9._:~-]{1,128}$", "u");
-function validate1342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1357(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -475,10 +475,10 @@ function validate1342(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1342.errors = vErrors;
+  validate1357.errors = vErrors;
   return errors === 0;
 }
-var checkChangeSets = validate1343;
+var checkChangeSets = validate1358;
 var func3 = Object.prototype.hasOwnProperty;
 var schema700 = { "type": "object", "additionalProperties": false, "required": ["changeSet", "_org", "actors", "firstAt", "lastAt", "created", "changed", "deleted"], "properties": { "changeSet": { "$ref": "#/$defs/ChangeSetId" }, "_org": { "$ref": "#/$defs/RevisionOrg" }, "reason": { "type": "string" }, "actors": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/Actor" } } }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "created": { "type": "integer", "minimum": 0 }, "changed": { "type": "integer", "minimum": 0 }, "deleted": { "type": "integer", "minimum": 0 } } };
 var formats4 = require_formats().fullFormats["date-time"];
@@ -637,7 +637,7 @@ function validate350(data, { instancePath = "", parentData, parentDataProperty, 
   validate350.errors = vErrors;
   return errors === 0;
 }
-function validate1344(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1359(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -704,20 +704,20 @@ function validate1344(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1344.errors = vErrors;
+  validate1359.errors = vErrors;
   return errors === 0;
 }
-function validate1343(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1358(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1344(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1344.errors : append(vErrors, validate1344.errors);
+  if (!validate1359(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1359.errors : append(vErrors, validate1359.errors);
     errors = vErrors.length;
   }
-  validate1343.errors = vErrors;
+  validate1358.errors = vErrors;
   return errors === 0;
 }
-var checkChanges = validate1347;
+var checkChanges = validate1362;
 var schema801 = { "type": "object", "additionalProperties": false, "required": ["position", "revision", "operation", "objectId", "at", "plan"], "properties": { "position": { "$ref": "#/$defs/Position" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "type": "string", "enum": ["create", "replace", "patch", "delete", "touch"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "actor": { "type": "string" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "at": { "type": "string", "format": "date-time" }, "etag": { "$ref": "#/$defs/EntityTag" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
 var func0 = require_ucs2length().default;
 var func92 = chooseBranch;
@@ -2883,7 +2883,7 @@ function validate418(data, { instancePath = "", parentData, parentDataProperty, 
   validate418.errors = vErrors;
   return errors === 0;
 }
-function validate1348(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1363(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -2942,21 +2942,21 @@ function validate1348(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1348.errors = vErrors;
+  validate1363.errors = vErrors;
   return errors === 0;
 }
-function validate1347(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1362(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1348(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1348.errors : append(vErrors, validate1348.errors);
+  if (!validate1363(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1363.errors : append(vErrors, validate1363.errors);
     errors = vErrors.length;
   }
-  validate1347.errors = vErrors;
+  validate1362.errors = vErrors;
   return errors === 0;
 }
-var checkChangesLimit = validate1303;
-function validate1303(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkChangesLimit = validate1318;
+function validate1318(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -2970,11 +2970,11 @@ function validate1303(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1303.errors = vErrors;
+  validate1318.errors = vErrors;
   return errors === 0;
 }
-var checkCounty = validate1351;
-function validate1351(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCounty = validate1366;
+function validate1366(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -2990,21 +2990,21 @@ function validate1351(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1351.errors = vErrors;
+  validate1366.errors = vErrors;
   return errors === 0;
 }
-var checkCreatePlanQueryIsDryRun = validate1304;
-function validate1304(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCreatePlanQueryIsDryRun = validate1319;
+function validate1319(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
   }
-  validate1304.errors = vErrors;
+  validate1319.errors = vErrors;
   return errors === 0;
 }
-var checkCreateQuote200CacheControl = validate1305;
-function validate1305(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCreateQuote200CacheControl = validate1320;
+function validate1320(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -3013,11 +3013,11 @@ function validate1305(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "no-store") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "no-store" }, message: "must be equal to constant" });
   }
-  validate1305.errors = vErrors;
+  validate1320.errors = vErrors;
   return errors === 0;
 }
-var checkDay = validate1352;
-function validate1352(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDay = validate1367;
+function validate1367(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -3027,15 +3027,15 @@ function validate1352(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1352.errors = vErrors;
+  validate1367.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetter = validate1353;
+var checkDeadLetter = validate1368;
 var schema782 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "message": { "$ref": "#/$defs/DeadMessage" } } };
 var schema766 = { "type": "string", "enum": ["search", "history"] };
 var schema787 = { "type": "object", "additionalProperties": false, "required": ["headers", "encoding", "content"], "properties": { "messageId": { "type": "string" }, "contentType": { "type": "string" }, "headers": { "type": "object", "additionalProperties": true }, "encoding": { "type": "string", "enum": ["utf-8", "base64"] }, "content": { "type": "string" } } };
 var pattern108 = new RegExp("^[0-9a-f]{32}$", "u");
-function validate1354(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1369(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3229,21 +3229,21 @@ function validate1354(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1354.errors = vErrors;
+  validate1369.errors = vErrors;
   return errors === 0;
 }
-function validate1353(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1368(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1354(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1354.errors : append(vErrors, validate1354.errors);
+  if (!validate1369(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1369.errors : append(vErrors, validate1369.errors);
     errors = vErrors.length;
   }
-  validate1353.errors = vErrors;
+  validate1368.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterId = validate1356;
-function validate1356(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterId = validate1371;
+function validate1371(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -3253,10 +3253,10 @@ function validate1356(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1356.errors = vErrors;
+  validate1371.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterPage = validate1357;
+var checkDeadLetterPage = validate1372;
 var schema769 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" } } };
 function validate397(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -3401,7 +3401,7 @@ function validate397(data, { instancePath = "", parentData, parentDataProperty, 
   validate397.errors = vErrors;
   return errors === 0;
 }
-function validate1358(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1373(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3465,21 +3465,21 @@ function validate1358(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1358.errors = vErrors;
+  validate1373.errors = vErrors;
   return errors === 0;
 }
-function validate1357(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1372(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1358(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1358.errors : append(vErrors, validate1358.errors);
+  if (!validate1373(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1373.errors : append(vErrors, validate1373.errors);
     errors = vErrors.length;
   }
-  validate1357.errors = vErrors;
+  validate1372.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterSummary = validate1361;
-function validate1362(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterSummary = validate1376;
+function validate1377(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3619,20 +3619,20 @@ function validate1362(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1362.errors = vErrors;
+  validate1377.errors = vErrors;
   return errors === 0;
 }
-function validate1361(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1376(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1362(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1362.errors : append(vErrors, validate1362.errors);
+  if (!validate1377(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1377.errors : append(vErrors, validate1377.errors);
     errors = vErrors.length;
   }
-  validate1361.errors = vErrors;
+  validate1376.errors = vErrors;
   return errors === 0;
 }
-var checkDifference = validate1364;
+var checkDifference = validate1379;
 function validate363(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -3684,7 +3684,7 @@ function validate363(data, { instancePath = "", parentData, parentDataProperty, 
   validate363.errors = vErrors;
   return errors === 0;
 }
-function validate1365(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1380(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3783,23 +3783,23 @@ function validate1365(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1365.errors = vErrors;
+  validate1380.errors = vErrors;
   return errors === 0;
 }
-function validate1364(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1379(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1365(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1365.errors : append(vErrors, validate1365.errors);
+  if (!validate1380(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1380.errors : append(vErrors, validate1380.errors);
     errors = vErrors.length;
   }
-  validate1364.errors = vErrors;
+  validate1379.errors = vErrors;
   return errors === 0;
 }
-var checkDrugLists = validate1369;
+var checkDrugLists = validate1384;
 var pattern123 = new RegExp("^[0-9]{5}[A-Z]{2}[0-9]{7}$", "u");
 var formats24 = require_formats().fullFormats.int32;
-function validate1370(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1385(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4193,22 +4193,22 @@ function validate1370(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1370.errors = vErrors;
+  validate1385.errors = vErrors;
   return errors === 0;
 }
-function validate1369(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1384(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1370(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1370.errors : append(vErrors, validate1370.errors);
+  if (!validate1385(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1385.errors : append(vErrors, validate1385.errors);
     errors = vErrors.length;
   }
-  validate1369.errors = vErrors;
+  validate1384.errors = vErrors;
   return errors === 0;
 }
-var checkDrugNames = validate1372;
+var checkDrugNames = validate1387;
 var pattern127 = new RegExp("^[1-9][0-9]*$", "u");
-function validate1373(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1388(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4457,21 +4457,21 @@ function validate1373(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1373.errors = vErrors;
+  validate1388.errors = vErrors;
   return errors === 0;
 }
-function validate1372(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1387(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1373(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1373.errors : append(vErrors, validate1373.errors);
+  if (!validate1388(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1388.errors : append(vErrors, validate1388.errors);
     errors = vErrors.length;
   }
-  validate1372.errors = vErrors;
+  validate1387.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTag = validate1375;
-function validate1375(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkEntityTag = validate1390;
+function validate1390(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4481,12 +4481,12 @@ function validate1375(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1375.errors = vErrors;
+  validate1390.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTags = validate1376;
+var checkEntityTags = validate1391;
 var pattern6 = new RegExp('^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$', "u");
-function validate1376(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1391(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4499,11 +4499,11 @@ function validate1376(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1376.errors = vErrors;
+  validate1391.errors = vErrors;
   return errors === 0;
 }
-var checkFindPlacesQueryLimit = validate1306;
-function validate1306(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkFindPlacesQueryLimit = validate1321;
+function validate1321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -4517,10 +4517,10 @@ function validate1306(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1306.errors = vErrors;
+  validate1321.errors = vErrors;
   return errors === 0;
 }
-var checkFindings = validate1377;
+var checkFindings = validate1392;
 var schema723 = { "type": "object", "additionalProperties": false, "required": ["code", "severity", "objectIds", "text"], "properties": { "code": { "type": "string" }, "severity": { "type": "string", "enum": ["illegal", "unusual"] }, "objectIds": { "type": "array", "maxItems": 7, "if": { "minItems": 8 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "limit": { "type": "string" }, "service": { "type": "string" }, "ratingArea": { "type": "integer", "format": "int32" }, "text": { "type": "string" } } };
 function validate370(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -4643,7 +4643,7 @@ function validate370(data, { instancePath = "", parentData, parentDataProperty, 
   validate370.errors = vErrors;
   return errors === 0;
 }
-function validate1378(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1393(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4765,21 +4765,21 @@ function validate1378(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1378.errors = vErrors;
+  validate1393.errors = vErrors;
   return errors === 0;
 }
-function validate1377(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1392(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1378(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1378.errors : append(vErrors, validate1378.errors);
+  if (!validate1393(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1393.errors : append(vErrors, validate1393.errors);
     errors = vErrors.length;
   }
-  validate1377.errors = vErrors;
+  validate1392.errors = vErrors;
   return errors === 0;
 }
-var checkGetDrugNames200ContentEncoding = validate1307;
-function validate1307(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNames200ContentEncoding = validate1322;
+function validate1322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -4788,11 +4788,11 @@ function validate1307(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "gzip") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "gzip" }, message: "must be equal to constant" });
   }
-  validate1307.errors = vErrors;
+  validate1322.errors = vErrors;
   return errors === 0;
 }
-var checkGetDrugNamesHeaderAcceptEncoding = validate1308;
-function validate1308(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNamesHeaderAcceptEncoding = validate1323;
+function validate1323(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4802,11 +4802,11 @@ function validate1308(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1308.errors = vErrors;
+  validate1323.errors = vErrors;
   return errors === 0;
 }
-var checkGetManifestQueryLimit = validate1309;
-function validate1309(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetManifestQueryLimit = validate1324;
+function validate1324(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -4820,11 +4820,11 @@ function validate1309(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1309.errors = vErrors;
+  validate1324.errors = vErrors;
   return errors === 0;
 }
-var checkGetMarketPathPlanYear = validate1310;
-function validate1310(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetMarketPathPlanYear = validate1325;
+function validate1325(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -4838,11 +4838,11 @@ function validate1310(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1900 }, message: "must be >= 1900" });
     }
   }
-  validate1310.errors = vErrors;
+  validate1325.errors = vErrors;
   return errors === 0;
 }
-var checkGetPlanQueryAsOf = validate1311;
-function validate1311(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetPlanQueryAsOf = validate1326;
+function validate1326(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4852,10 +4852,10 @@ function validate1311(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1311.errors = vErrors;
+  validate1326.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuote = validate1382;
+var checkGroupQuote = validate1397;
 var schema573 = { "type": "object", "additionalProperties": false, "required": ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "employees": { "type": "array", "items": { "type": "object", "additionalProperties": false, "properties": { "error": { "$ref": "#/$defs/Note" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "lowestSilver": { "$ref": "#/$defs/Dollars" }, "plan": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" } } }, "allowance": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "affordableCost": { "$ref": "#/$defs/Dollars" }, "isAffordable": { "type": "boolean" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" } } } }, "failedTotal": { "type": "integer", "format": "int32" }, "affordableTotal": { "type": "integer", "format": "int32" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/GroupQuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
 var schema287 = { "type": "object", "additionalProperties": false, "required": ["landscape"], "properties": { "publisher": { "$ref": "#/$defs/Label" }, "date": { "$ref": "#/$defs/Day" }, "landscape": { "type": "string", "enum": ["agrees", "differs", "unchecked"] }, "isEdited": { "type": "boolean" } } };
 function validate157(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
@@ -5385,7 +5385,7 @@ function validate294(data, { instancePath = "", parentData, parentDataProperty, 
   validate294.errors = vErrors;
   return errors === 0;
 }
-function validate1383(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1398(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5761,20 +5761,20 @@ function validate1383(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1383.errors = vErrors;
+  validate1398.errors = vErrors;
   return errors === 0;
 }
-function validate1382(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1397(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1383(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1383.errors : append(vErrors, validate1383.errors);
+  if (!validate1398(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1398.errors : append(vErrors, validate1398.errors);
     errors = vErrors.length;
   }
-  validate1382.errors = vErrors;
+  validate1397.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuoteRequest = validate1389;
+var checkGroupQuoteRequest = validate1404;
 var schema558 = { "type": "object", "additionalProperties": false, "required": ["kind", "employees"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "org": { "$ref": "#/$defs/Org" }, "employees": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/GroupEmployee" } } }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "contribution": { "type": "object", "additionalProperties": false, "properties": { "employee": { "$ref": "#/$defs/Contribution" }, "dependents": { "$ref": "#/$defs/Contribution" } } }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 1000 }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "include": { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["shares"] } } }, "allowance": { "$ref": "#/$defs/MonthlyPrice" } } };
 var schema561 = { "type": "object", "additionalProperties": false, "properties": { "people": { "type": "array", "maxItems": 50, "if": { "minItems": 51 }, "else": { "items": { "type": "object", "additionalProperties": false, "properties": { "age": { "type": "number" }, "usesTobacco": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] } } } } }, "county": { "type": "string", "maxLength": 64 }, "zipCode": { "type": "string", "maxLength": 64 }, "income": { "type": "number" }, "allowance": { "type": "number" } } };
 function validate281(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
@@ -6095,7 +6095,7 @@ function validate190(data, { instancePath = "", parentData, parentDataProperty, 
   validate190.errors = vErrors;
   return errors === 0;
 }
-function validate1390(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1405(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6527,22 +6527,22 @@ function validate1390(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1390.errors = vErrors;
+  validate1405.errors = vErrors;
   return errors === 0;
 }
-function validate1389(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1404(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1390(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1390.errors : append(vErrors, validate1390.errors);
+  if (!validate1405(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1405.errors : append(vErrors, validate1405.errors);
     errors = vErrors.length;
   }
-  validate1389.errors = vErrors;
+  validate1404.errors = vErrors;
   return errors === 0;
 }
-var checkHeaderText = validate1395;
+var checkHeaderText = validate1410;
 var pattern2 = new RegExp("^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$", "u");
-function validate1395(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1410(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -6555,11 +6555,11 @@ function validate1395(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1395.errors = vErrors;
+  validate1410.errors = vErrors;
   return errors === 0;
 }
-var checkHealth = validate1396;
-function validate1396(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkHealth = validate1411;
+function validate1411(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6583,11 +6583,11 @@ function validate1396(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1396.errors = vErrors;
+  validate1411.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyKey = validate1312;
-function validate1312(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyKey = validate1327;
+function validate1327(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -6600,11 +6600,11 @@ function validate1312(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1312.errors = vErrors;
+  validate1327.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyReplayed = validate1313;
-function validate1313(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyReplayed = validate1328;
+function validate1328(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
@@ -6613,26 +6613,26 @@ function validate1313(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== true) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: true }, message: "must be equal to constant" });
   }
-  validate1313.errors = vErrors;
+  validate1328.errors = vErrors;
   return errors === 0;
 }
-var checkImportPlansQueryExisting = validate1314;
-var schema1323 = { "type": "string", "enum": ["keep", "replace"] };
-function validate1314(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkImportPlansQueryExisting = validate1329;
+var schema1377 = { "type": "string", "enum": ["keep", "replace"] };
+function validate1329(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "keep" || data === "replace")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1323.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1377.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1314.errors = vErrors;
+  validate1329.errors = vErrors;
   return errors === 0;
 }
-var checkIndexing = validate1397;
+var checkIndexing = validate1412;
 var schema273 = { "type": "object", "additionalProperties": false, "required": ["objectId", "committed", "searchable", "state"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "committed": { "type": "integer", "minimum": 1 }, "searchable": { "type": "integer", "minimum": 0 }, "state": { "type": "string", "enum": ["pending", "searchable", "failed"] }, "reason": { "type": "string" }, "timeline": { "$ref": "#/$defs/Timeline" }, "traceId": { "type": "string", "pattern": "^[0-9a-f]{32}$" } } };
-function validate1398(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1413(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6780,37 +6780,37 @@ function validate1398(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1398.errors = vErrors;
+  validate1413.errors = vErrors;
   return errors === 0;
 }
-function validate1397(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1412(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1398(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1398.errors : append(vErrors, validate1398.errors);
+  if (!validate1413(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1413.errors : append(vErrors, validate1413.errors);
     errors = vErrors.length;
   }
-  validate1397.errors = vErrors;
+  validate1412.errors = vErrors;
   return errors === 0;
 }
-var checkIndexingState = validate1315;
-var schema1324 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
-function validate1315(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIndexingState = validate1330;
+var schema1378 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
+function validate1330(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "pending" || data === "searchable" || data === "failed")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1324.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1378.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1315.errors = vErrors;
+  validate1330.errors = vErrors;
   return errors === 0;
 }
-var checkJsonPatch = validate1400;
+var checkJsonPatch = validate1415;
 var schema212 = { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "anyOf": [{ "title": "add, replace or test", "type": "object", "required": ["op", "path", "value"], "properties": { "op": { "type": "string", "enum": ["add", "replace", "test"] }, "path": { "$ref": "#/$defs/JsonPointer" }, "value": {} } }, { "title": "remove", "type": "object", "required": ["op", "path"], "properties": { "op": { "type": "string", "const": "remove" }, "path": { "$ref": "#/$defs/JsonPointer" } } }, { "title": "move or copy", "type": "object", "required": ["op", "from", "path"], "properties": { "op": { "type": "string", "enum": ["move", "copy"] }, "from": { "$ref": "#/$defs/JsonPointer" }, "path": { "$ref": "#/$defs/JsonPointer" } } }] } } };
 var pattern85 = new RegExp("^(?:/(?:[^~/]|~[01])*)*$", "u");
-function validate1401(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1416(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7007,21 +7007,21 @@ function validate1401(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1401.errors = vErrors;
+  validate1416.errors = vErrors;
   return errors === 0;
 }
-function validate1400(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1415(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1401(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1401.errors : append(vErrors, validate1401.errors);
+  if (!validate1416(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1416.errors : append(vErrors, validate1416.errors);
     errors = vErrors.length;
   }
-  validate1400.errors = vErrors;
+  validate1415.errors = vErrors;
   return errors === 0;
 }
-var checkLimit = validate1316;
-function validate1316(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkLimit = validate1331;
+function validate1331(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7035,11 +7035,11 @@ function validate1316(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1316.errors = vErrors;
+  validate1331.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAge = validate1317;
-function validate1317(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAge = validate1332;
+function validate1332(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7091,12 +7091,12 @@ function validate1317(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1317.errors = vErrors;
+  validate1332.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAttribute = validate1318;
-var pattern354 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
-function validate1318(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAttribute = validate1333;
+var pattern377 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
+function validate1333(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7129,7 +7129,7 @@ function validate1318(data, { instancePath = "", parentData, parentDataProperty,
           if (data0.length < 6 && func0(data0) < 3) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "minLength", params: { limit: 3 }, message: "must NOT have fewer than 3 characters" });
           }
-          if (!pattern354.test(data0)) {
+          if (!pattern377.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" + '"' });
           }
         } else {
@@ -7150,12 +7150,12 @@ function validate1318(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1318.errors = vErrors;
+  validate1333.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryFacets = validate1319;
-var schema1328 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
-function validate1319(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryFacets = validate1334;
+var schema1382 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
+function validate1334(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7185,7 +7185,7 @@ function validate1319(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "planYear" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "issuer" || data0 === "planType")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1328.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1382.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -7202,12 +7202,12 @@ function validate1319(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1319.errors = vErrors;
+  validate1334.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryInclude = validate1320;
-var schema1329 = { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string", "enum": ["plan", "total", "meant"] } } };
-function validate1320(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryInclude = validate1335;
+var schema1383 = { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string", "enum": ["plan", "total", "meant"] } } };
+function validate1335(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7237,7 +7237,7 @@ function validate1320(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "plan" || data0 === "total" || data0 === "meant")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1329.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1383.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -7254,11 +7254,11 @@ function validate1320(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1320.errors = vErrors;
+  validate1335.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMarket = validate1321;
-function validate1321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMarket = validate1336;
+function validate1336(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7312,11 +7312,11 @@ function validate1321(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1321.errors = vErrors;
+  validate1336.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMetalLevel = validate1322;
-function validate1322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMetalLevel = validate1337;
+function validate1337(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7370,11 +7370,11 @@ function validate1322(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1322.errors = vErrors;
+  validate1337.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryObjectId = validate1323;
-function validate1323(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryObjectId = validate1338;
+function validate1338(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7428,11 +7428,11 @@ function validate1323(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1323.errors = vErrors;
+  validate1338.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanType = validate1324;
-function validate1324(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanType = validate1339;
+function validate1339(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7445,11 +7445,11 @@ function validate1324(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1324.errors = vErrors;
+  validate1339.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanYear = validate1325;
-function validate1325(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanYear = validate1340;
+function validate1340(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7501,25 +7501,25 @@ function validate1325(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1325.errors = vErrors;
+  validate1340.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQuerySort = validate1326;
-var schema1338 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
-function validate1326(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQuerySort = validate1341;
+var schema1392 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
+function validate1341(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "objectId" || data === "planType" || data === "-planType" || data === "creationDate" || data === "-creationDate" || data === "planName" || data === "-planName" || data === "deductible" || data === "-deductible" || data === "outOfPocketLimit" || data === "-outOfPocketLimit" || data === "serviceCopay" || data === "-serviceCopay" || data === "premium" || data === "yearWithoutCare" || data === "yearWithDiabetes" || data === "yearAtMost")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1338.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1392.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1326.errors = vErrors;
+  validate1341.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryState = validate1327;
-function validate1327(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryState = validate1342;
+function validate1342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7567,25 +7567,25 @@ function validate1327(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1327.errors = vErrors;
+  validate1342.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryVariant = validate1328;
-var schema1340 = { "type": "string", "enum": ["standard"] };
-function validate1328(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryVariant = validate1343;
+var schema1394 = { "type": "string", "enum": ["standard"] };
+function validate1343(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "standard")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1340.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1394.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1328.errors = vErrors;
+  validate1343.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryZipCode = validate1329;
-function validate1329(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryZipCode = validate1344;
+function validate1344(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7601,11 +7601,11 @@ function validate1329(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1329.errors = vErrors;
+  validate1344.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryAge = validate1330;
-function validate1330(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryAge = validate1345;
+function validate1345(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7619,39 +7619,39 @@ function validate1330(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
     }
   }
-  validate1330.errors = vErrors;
+  validate1345.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryExchange = validate1331;
-var schema1343 = { "type": "string", "enum": ["on", "any"] };
-function validate1331(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryExchange = validate1346;
+var schema1397 = { "type": "string", "enum": ["on", "any"] };
+function validate1346(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "on" || data === "any")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1343.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1397.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1331.errors = vErrors;
+  validate1346.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryMarket = validate1332;
-var schema1344 = { "type": "string", "enum": ["individual", "small-group"] };
-function validate1332(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryMarket = validate1347;
+var schema1398 = { "type": "string", "enum": ["individual", "small-group"] };
+function validate1347(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "individual" || data === "small-group")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1344.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1398.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1332.errors = vErrors;
+  validate1347.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryQuarter = validate1333;
-function validate1333(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryQuarter = validate1348;
+function validate1348(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7665,11 +7665,11 @@ function validate1333(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1333.errors = vErrors;
+  validate1348.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryWhatIfPercent = validate1334;
-function validate1334(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryWhatIfPercent = validate1349;
+function validate1349(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -7682,12 +7682,12 @@ function validate1334(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate1334.errors = vErrors;
+  validate1349.errors = vErrors;
   return errors === 0;
 }
-var checkLocation = validate1335;
+var checkLocation = validate1350;
 var formats2 = /^(?:[a-z][a-z0-9+\-.]*:)?(?:\/?\/(?:(?:[a-z0-9\-._~!$&'()*+,;=:]|%[0-9a-f]{2})*@)?(?:\[(?:(?:(?:(?:[0-9a-f]{1,4}:){6}|::(?:[0-9a-f]{1,4}:){5}|(?:[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){4}|(?:(?:[0-9a-f]{1,4}:){0,1}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){3}|(?:(?:[0-9a-f]{1,4}:){0,2}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){2}|(?:(?:[0-9a-f]{1,4}:){0,3}[0-9a-f]{1,4})?::[0-9a-f]{1,4}:|(?:(?:[0-9a-f]{1,4}:){0,4}[0-9a-f]{1,4})?::)(?:[0-9a-f]{1,4}:[0-9a-f]{1,4}|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?))|(?:(?:[0-9a-f]{1,4}:){0,5}[0-9a-f]{1,4})?::[0-9a-f]{1,4}|(?:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4})?::)|[Vv][0-9a-f]+\.[a-z0-9\-._~!$&'()*+,;=:]+)\]|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?)|(?:[a-z0-9\-._~!$&'"()*+,;=]|%[0-9a-f]{2})*)(?::\d*)?(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*|\/(?:(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?|(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?(?:\?(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?(?:#(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?$/i;
-function validate1335(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1350(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7697,11 +7697,11 @@ function validate1335(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1335.errors = vErrors;
+  validate1350.errors = vErrors;
   return errors === 0;
 }
-var checkManifest = validate1403;
-function validate1404(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkManifest = validate1418;
+function validate1419(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -7807,22 +7807,22 @@ function validate1404(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1404.errors = vErrors;
+  validate1419.errors = vErrors;
   return errors === 0;
 }
-function validate1403(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1418(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1404(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1404.errors : append(vErrors, validate1404.errors);
+  if (!validate1419(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1419.errors : append(vErrors, validate1419.errors);
     errors = vErrors.length;
   }
-  validate1403.errors = vErrors;
+  validate1418.errors = vErrors;
   return errors === 0;
 }
-var checkMarketDeclaration = validate1406;
+var checkMarketDeclaration = validate1421;
 var schema281 = { "type": "object", "additionalProperties": false, "properties": { "benchmarkPlans": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["kind", "objectIds"], "properties": { "kind": { "type": "string", "enum": ["silver", "dental"] }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "objectIds": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } } } } } }, "optionalPlans": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "zipCodes": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["zipCode", "counties"], "properties": { "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } } } } } }, "crosswalk": { "type": "array", "maxItems": 20000, "if": { "minItems": 20001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["from"], "properties": { "from": { "type": "string", "minLength": 1, "maxLength": 64 }, "to": { "type": "string", "minLength": 1, "maxLength": 64 }, "ageOffTo": { "type": "string", "minLength": 1, "maxLength": 64 }, "reason": { "type": "integer", "minimum": 0, "maximum": 99 }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "zipCodes": { "type": "array", "minItems": 1, "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" } } } } } } }, "sources": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["source"], "properties": { "source": { "$ref": "#/$defs/PlanSource" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "fingerprints": { "type": "array", "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "type": "integer", "minimum": 0, "maximum": 4294967295 } } } } } } } } };
-function validate1407(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1422(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -8584,20 +8584,20 @@ function validate1407(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1407.errors = vErrors;
+  validate1422.errors = vErrors;
   return errors === 0;
 }
-function validate1406(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1421(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1407(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1407.errors : append(vErrors, validate1407.errors);
+  if (!validate1422(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1422.errors : append(vErrors, validate1422.errors);
     errors = vErrors.length;
   }
-  validate1406.errors = vErrors;
+  validate1421.errors = vErrors;
   return errors === 0;
 }
-var checkMarketPositions = validate1410;
+var checkMarketPositions = validate1425;
 var schema311 = { "type": "object", "additionalProperties": false, "required": ["state", "planYear", "market", "age", "ratingAreas", "assumptions", "items"], "properties": { "state": { "type": "string" }, "planYear": { "type": "integer", "format": "int32" }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "quarter": { "type": "integer", "format": "int32" }, "age": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "ratingAreas": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["ratingArea", "counties", "benchmarks"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "benchmarks": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["counties"], "properties": { "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "premium": { "$ref": "#/$defs/Dollars" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "objectId": { "type": "string" } } } } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "items": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "positions"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "variant": { "type": "string" }, "positions": { "type": "array", "items": { "$ref": "#/$defs/AreaPosition" } } } } } } };
 var schema315 = { "type": "string", "enum": ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] };
 var schema318 = { "type": "object", "additionalProperties": false, "required": ["ratingArea", "countyCount", "isWholeArea"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "countyCount": { "type": "integer", "format": "int32" }, "isWholeArea": { "type": "boolean" }, "premium": { "$ref": "#/$defs/Dollars" }, "noPremium": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] }, "rank": { "type": "integer", "format": "int32" }, "rankedCount": { "type": "integer", "format": "int32" }, "unpricedCount": { "type": "integer", "format": "int32" }, "aboveLowest": { "$ref": "#/$defs/Dollars" }, "aboveBenchmark": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "type": "number" }, "max": { "type": "number" } } }, "noBenchmark": { "$ref": "#/$defs/NoBenchmarkReason" }, "previous": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "change": { "type": "number" }, "changePercent": { "type": "number" } } } } } };
@@ -8803,7 +8803,7 @@ function validate175(data, { instancePath = "", parentData, parentDataProperty, 
   validate175.errors = vErrors;
   return errors === 0;
 }
-function validate1411(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1426(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9108,22 +9108,22 @@ function validate1411(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1411.errors = vErrors;
+  validate1426.errors = vErrors;
   return errors === 0;
 }
-function validate1410(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1425(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1411(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1411.errors : append(vErrors, validate1411.errors);
+  if (!validate1426(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1426.errors : append(vErrors, validate1426.errors);
     errors = vErrors.length;
   }
-  validate1410.errors = vErrors;
+  validate1425.errors = vErrors;
   return errors === 0;
 }
-var checkMergePatch = validate1416;
+var checkMergePatch = validate1431;
 var schema210 = { "type": "object", "additionalProperties": true, "properties": { "planType": { "type": ["string", "null"] }, "creationDate": { "type": ["string", "null"] }, "planName": { "type": ["string", "null"] }, "issuer": { "type": ["string", "null"] }, "planYear": { "type": ["integer", "null"] }, "validFrom": { "type": ["string", "null"] }, "validTo": { "type": ["string", "null"] }, "state": { "type": ["string", "null"] }, "market": { "type": ["string", "null"] }, "metalLevel": { "type": ["string", "null"] }, "documents": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "attributes": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "premiums": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "ehbShare": { "type": ["number", "null"] }, "offeredTo": { "type": ["string", "null"] }, "birthCost": { "type": ["number", "null"] }, "diabetesCost": { "type": ["number", "null"] }, "fractureCost": { "type": ["number", "null"] }, "planCostShares": { "type": ["object", "null"], "additionalProperties": true }, "linkedPlanServices": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "benefits": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } } } };
-function validate1416(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1431(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9389,21 +9389,21 @@ function validate1416(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1416.errors = vErrors;
+  validate1431.errors = vErrors;
   return errors === 0;
 }
-var checkMetrics = validate1417;
-function validate1417(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMetrics = validate1432;
+function validate1432(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1417.errors = vErrors;
+  validate1432.errors = vErrors;
   return errors === 0;
 }
-var checkMonthlyPrice = validate1418;
-function validate1418(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMonthlyPrice = validate1433;
+function validate1433(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -9416,21 +9416,21 @@ function validate1418(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate1418.errors = vErrors;
+  validate1433.errors = vErrors;
   return errors === 0;
 }
-var checkNextLink = validate1336;
-function validate1336(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkNextLink = validate1351;
+function validate1351(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1336.errors = vErrors;
+  validate1351.errors = vErrors;
   return errors === 0;
 }
-var checkObjectId = validate1419;
-function validate1419(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkObjectId = validate1434;
+function validate1434(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -9446,11 +9446,11 @@ function validate1419(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1419.errors = vErrors;
+  validate1434.errors = vErrors;
   return errors === 0;
 }
-var checkOrg = validate1420;
-function validate1420(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkOrg = validate1435;
+function validate1435(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -9466,14 +9466,14 @@ function validate1420(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1420.errors = vErrors;
+  validate1435.errors = vErrors;
   return errors === 0;
 }
-var checkPipeline = validate1421;
+var checkPipeline = validate1436;
 var schema741 = { "type": "object", "additionalProperties": false, "required": ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "store": { "type": "object", "additionalProperties": false, "properties": { "id": { "type": "string" }, "refusal": { "type": "string" } } }, "generation": { "type": "string" }, "elasticsearch": { "type": "object", "additionalProperties": false, "required": ["nodes"], "properties": { "nodes": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["address", "isUp"], "properties": { "address": { "type": "string" }, "name": { "type": "string" }, "isUp": { "type": "boolean" }, "reason": { "type": "string" } } } }, "health": { "type": "string", "enum": ["green", "yellow", "red"] } } }, "search": { "$ref": "#/$defs/Backlog" }, "history": { "$ref": "#/$defs/Backlog" }, "stream": { "type": "object", "additionalProperties": false, "required": ["entries", "bytes", "limitBytes"], "properties": { "entries": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "oldestAt": { "type": "string", "format": "date-time" }, "newestAt": { "type": "string", "format": "date-time" } } }, "memory": { "type": "object", "additionalProperties": false, "required": ["usedBytes", "warnings"], "properties": { "usedBytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "durability": { "type": "object", "additionalProperties": false, "required": ["evictionPolicy", "appendOnly", "warnings"], "properties": { "evictionPolicy": { "type": "string" }, "appendOnly": { "type": "boolean" }, "fsync": { "type": "string" }, "replicas": { "type": "object", "additionalProperties": false, "required": ["required", "known"], "properties": { "required": { "type": "integer", "minimum": 0 }, "known": { "type": "integer", "minimum": 0 } } }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "clock": { "type": "object", "additionalProperties": false, "required": ["offsetSeconds", "warnings"], "properties": { "offsetSeconds": { "type": "number" }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "settings": { "type": "object", "additionalProperties": false, "required": ["warnings"], "properties": { "warnings": { "type": "array", "items": { "type": "string" } } } }, "rebuild": { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "plans", "rejected"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejected": { "type": "integer", "minimum": 0 } } }, "relay": { "type": "object", "additionalProperties": false, "properties": { "waiting": { "type": "integer", "minimum": 0 }, "oldestAt": { "type": "string", "format": "date-time" }, "oldestAgeSeconds": { "type": "number", "minimum": 0 } } }, "broker": { "type": "object", "additionalProperties": false, "required": ["observedAt", "queues", "deadLetters"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "queues": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "messages"], "properties": { "name": { "type": "string" }, "messages": { "type": "integer", "minimum": 0 } } } }, "deadLetters": { "type": "integer", "minimum": 0 } } }, "deadLetters": { "type": "object", "additionalProperties": false, "required": ["stored", "bytes", "redriving"], "properties": { "stored": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "redriving": { "type": "integer", "minimum": 0 } } }, "pauses": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["process", "part", "reason", "since", "seenAt"], "properties": { "process": { "type": "string" }, "part": { "type": "string" }, "reason": { "type": "string" }, "since": { "type": "string", "format": "date-time" }, "seenAt": { "type": "string", "format": "date-time" } } } }, "historyLost": { "type": "object", "additionalProperties": false, "required": ["foundAt", "before"], "properties": { "foundAt": { "type": "string", "format": "date-time" }, "before": { "type": "string", "format": "date-time" } } }, "drift": { "type": "object", "additionalProperties": false, "required": ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "buckets": { "type": "integer", "minimum": 0 }, "plans": { "type": "integer", "minimum": 0 }, "documents": { "type": "integer", "minimum": 0 }, "behind": { "type": "integer", "minimum": 0 }, "repairs": { "type": "integer", "minimum": 0 } } } } };
 var schema745 = { "type": "string", "enum": ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
 var pattern190 = new RegExp("^[0-9]{1,16}$", "u");
-function validate1422(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1437(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10507,20 +10507,20 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1422.errors = vErrors;
+  validate1437.errors = vErrors;
   return errors === 0;
 }
-function validate1421(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1436(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1422(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1422.errors : append(vErrors, validate1422.errors);
+  if (!validate1437(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1437.errors : append(vErrors, validate1437.errors);
     errors = vErrors.length;
   }
-  validate1421.errors = vErrors;
+  validate1436.errors = vErrors;
   return errors === 0;
 }
-var checkPlaces = validate1424;
+var checkPlaces = validate1439;
 function validate314(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -10633,7 +10633,7 @@ function validate314(data, { instancePath = "", parentData, parentDataProperty, 
   validate314.errors = vErrors;
   return errors === 0;
 }
-function validate1425(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1440(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10697,21 +10697,21 @@ function validate1425(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1425.errors = vErrors;
+  validate1440.errors = vErrors;
   return errors === 0;
 }
-function validate1424(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1439(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1425(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1425.errors : append(vErrors, validate1425.errors);
+  if (!validate1440(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1440.errors : append(vErrors, validate1440.errors);
     errors = vErrors.length;
   }
-  validate1424.errors = vErrors;
+  validate1439.errors = vErrors;
   return errors === 0;
 }
-var checkPlan = validate1428;
-function validate1429(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlan = validate1443;
+function validate1444(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11255,31 +11255,31 @@ function validate1429(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1429.errors = vErrors;
+  validate1444.errors = vErrors;
   return errors === 0;
 }
-function validate1428(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1443(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1429(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1429.errors : append(vErrors, validate1429.errors);
+  if (!validate1444(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1444.errors : append(vErrors, validate1444.errors);
     errors = vErrors.length;
   }
-  validate1428.errors = vErrors;
+  validate1443.errors = vErrors;
   return errors === 0;
 }
-var checkPlanMerge = validate1435;
-function validate1435(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanMerge = validate1450;
+function validate1450(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {} else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1435.errors = vErrors;
+  validate1450.errors = vErrors;
   return errors === 0;
 }
-var checkPlanObject = validate1436;
-function validate1437(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanObject = validate1451;
+function validate1452(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -11351,20 +11351,20 @@ function validate1437(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
   }
-  validate1437.errors = vErrors;
+  validate1452.errors = vErrors;
   return errors === 0;
 }
-function validate1436(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1451(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1437(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1437.errors : append(vErrors, validate1437.errors);
+  if (!validate1452(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1452.errors : append(vErrors, validate1452.errors);
     errors = vErrors.length;
   }
-  validate1436.errors = vErrors;
+  validate1451.errors = vErrors;
   return errors === 0;
 }
-var checkPlanPage = validate1444;
+var checkPlanPage = validate1459;
 var schema611 = { "type": "object", "additionalProperties": false, "required": ["objectId", "_org", "planType", "creationDate", "revision", "etag"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "planType": { "type": "string" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "state": { "type": "string" }, "metalLevel": { "type": "string" }, "deductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "serviceCopay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "premium": { "$ref": "#/$defs/Amount" }, "yearWithoutCare": { "$ref": "#/$defs/Amount" }, "yearWithDiabetes": { "$ref": "#/$defs/Amount" }, "yearAtMost": { "$ref": "#/$defs/Amount" }, "plan": { "$ref": "#/$defs/Plan" }, "highlights": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string" } } } } };
 function validate305(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -11699,7 +11699,7 @@ function validate305(data, { instancePath = "", parentData, parentDataProperty, 
   validate305.errors = vErrors;
   return errors === 0;
 }
-function validate1445(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1460(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -12271,20 +12271,20 @@ function validate1445(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1445.errors = vErrors;
+  validate1460.errors = vErrors;
   return errors === 0;
 }
-function validate1444(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1459(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1445(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1445.errors : append(vErrors, validate1445.errors);
+  if (!validate1460(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1460.errors : append(vErrors, validate1460.errors);
     errors = vErrors.length;
   }
-  validate1444.errors = vErrors;
+  validate1459.errors = vErrors;
   return errors === 0;
 }
-var checkPlanRevisionPage = validate1448;
+var checkPlanRevisionPage = validate1463;
 var schema670 = { "type": "string", "enum": ["create", "replace", "patch", "delete", "repair"] };
 function validate340(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -12384,7 +12384,7 @@ function validate340(data, { instancePath = "", parentData, parentDataProperty, 
   validate340.errors = vErrors;
   return errors === 0;
 }
-function validate1449(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1464(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -12448,21 +12448,21 @@ function validate1449(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1449.errors = vErrors;
+  validate1464.errors = vErrors;
   return errors === 0;
 }
-function validate1448(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1463(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1449(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1449.errors : append(vErrors, validate1449.errors);
+  if (!validate1464(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1464.errors : append(vErrors, validate1464.errors);
     errors = vErrors.length;
   }
-  validate1448.errors = vErrors;
+  validate1463.errors = vErrors;
   return errors === 0;
 }
-var checkPosition = validate1452;
-function validate1452(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPosition = validate1467;
+function validate1467(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -12472,11 +12472,11 @@ function validate1452(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1452.errors = vErrors;
+  validate1467.errors = vErrors;
   return errors === 0;
 }
-var checkPrefer = validate1337;
-function validate1337(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPrefer = validate1352;
+function validate1352(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -12486,10 +12486,10 @@ function validate1337(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1337.errors = vErrors;
+  validate1352.errors = vErrors;
   return errors === 0;
 }
-var checkProblem = validate1453;
+var checkProblem = validate1468;
 var formats0 = require_formats().fullFormats.uri;
 function validate121(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -12538,7 +12538,7 @@ function validate121(data, { instancePath = "", parentData, parentDataProperty, 
   validate121.errors = vErrors;
   return errors === 0;
 }
-function validate1454(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1469(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -12678,20 +12678,20 @@ function validate1454(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1454.errors = vErrors;
+  validate1469.errors = vErrors;
   return errors === 0;
 }
-function validate1453(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1468(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1454(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1454.errors : append(vErrors, validate1454.errors);
+  if (!validate1469(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1469.errors : append(vErrors, validate1469.errors);
     errors = vErrors.length;
   }
-  validate1453.errors = vErrors;
+  validate1468.errors = vErrors;
   return errors === 0;
 }
-var checkQuote = validate1457;
+var checkQuote = validate1472;
 var schema402 = { "type": "object", "additionalProperties": false, "required": ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "months": { "type": "integer", "format": "int32", "minimum": 1, "maximum": 12 }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "state": { "type": "string" }, "needsZipCode": { "type": "boolean" }, "source": { "$ref": "#/$defs/PlanSource" }, "subsidy": { "$ref": "#/$defs/Subsidy" }, "people": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["program", "isQuoted"], "properties": { "program": { "$ref": "#/$defs/Program" }, "isQuoted": { "type": "boolean" }, "hasAffordableOffer": { "type": "boolean" } } } }, "familyTier": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/QuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "picks": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["lowest", "item"], "properties": { "lowest": { "type": "array", "items": { "type": "string", "enum": ["yearlyCost", "netPremium", "worstCase", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "isReducedSilver": { "type": "boolean" }, "item": { "$ref": "#/$defs/QuoteItem" } } } } }, "byIncome": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/PlanByIncome" } } }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "facets": { "type": "object", "additionalProperties": false, "required": ["metalLevel", "planType", "issuer", "features"], "properties": { "metalLevel": { "$ref": "#/$defs/FacetValues" }, "planType": { "$ref": "#/$defs/FacetValues" }, "issuer": { "$ref": "#/$defs/FacetValues" }, "features": { "$ref": "#/$defs/FacetValues" } } }, "careYears": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "label", "care"], "properties": { "name": { "type": "string" }, "label": { "type": "string" }, "care": { "type": "array", "items": { "$ref": "#/$defs/Care" } } } } }, "defaultPrices": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["service", "name", "price"], "properties": { "service": { "type": "string" }, "name": { "type": "string" }, "price": { "$ref": "#/$defs/Dollars" } } } }, "renewal": { "$ref": "#/$defs/Renewal" }, "previousPlans": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "variantNames": { "type": "array", "items": { "type": "string" } }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
 var schema339 = { "type": "string", "enum": ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
 var schema404 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], "properties": { "status": { "$ref": "#/$defs/SubsidyStatus" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "detail": { "type": "string" }, "credit": { "$ref": "#/$defs/Dollars" }, "benchmark": { "$ref": "#/$defs/Dollars" }, "benchmarkPlan": { "type": "string" }, "silverPlanCount": { "type": "integer", "format": "int32" }, "issuerCount": { "type": "integer", "format": "int32" }, "povertyLine": { "$ref": "#/$defs/Dollars" }, "povertyPercent": { "type": "integer", "format": "int32" }, "incomeFloor": { "$ref": "#/$defs/Dollars" }, "isCoverageGap": { "$ref": "#/$defs/IsCoverageGap" }, "incomeLimit": { "$ref": "#/$defs/Dollars" }, "applicablePercentage": { "type": "number" }, "yearlyContribution": { "$ref": "#/$defs/Dollars" }, "monthlyContribution": { "$ref": "#/$defs/Dollars" }, "silverVariant": { "type": "string" }, "silverVariantLabel": { "type": "string" }, "steps": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["code", "text", "source"], "properties": { "code": { "type": "string" }, "text": { "type": "string" }, "values": { "$ref": "#/$defs/TextValues" }, "source": { "type": "string" } } } } } };
@@ -14378,7 +14378,7 @@ function validate239(data, { instancePath = "", parentData, parentDataProperty, 
   validate239.errors = vErrors;
   return errors === 0;
 }
-function validate1458(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1473(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15286,20 +15286,20 @@ function validate1458(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1458.errors = vErrors;
+  validate1473.errors = vErrors;
   return errors === 0;
 }
-function validate1457(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1472(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1458(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1458.errors : append(vErrors, validate1458.errors);
+  if (!validate1473(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1473.errors : append(vErrors, validate1473.errors);
     errors = vErrors.length;
   }
-  validate1457.errors = vErrors;
+  validate1472.errors = vErrors;
   return errors === 0;
 }
-var checkQuoteRequest = validate1468;
+var checkQuoteRequest = validate1483;
 var schema332 = { "type": "object", "additionalProperties": false, "required": ["people"], "properties": { "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "org": { "$ref": "#/$defs/Org" }, "income": { "type": "number", "minimum": 0, "maximum": 1e8 }, "monthlyIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "jobOffer": { "type": "object", "additionalProperties": false, "required": ["employee"], "properties": { "employee": { "type": "integer", "minimum": 0, "maximum": 19 }, "employeePremium": { "$ref": "#/$defs/MonthlyPrice" }, "familyPremium": { "$ref": "#/$defs/MonthlyPrice" } } }, "householdSize": { "type": "integer", "minimum": 1, "maximum": 50 }, "people": { "type": "array", "minItems": 1, "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/QuotePerson" } } }, "benchmark": { "$ref": "#/$defs/MonthlyPrice" }, "credit": { "$ref": "#/$defs/MonthlyPrice" }, "currentPlan": { "$ref": "#/$defs/ObjectId" }, "previousIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "hasCatastrophicExemption": { "type": "boolean" }, "coverage": { "type": "string", "enum": ["medical", "dental"] }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "sort": { "type": "string", "enum": ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit", "expectedYearlyCost"] }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 200 }, "include": { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["facets", "careYears", "previousPlans", "picks", "expectedCost", "byIncome"] } } } } };
 var schema338 = { "type": "object", "additionalProperties": false, "required": ["age"], "properties": { "age": { "type": "integer", "minimum": 0, "maximum": 120 }, "needsCoverage": { "type": "boolean" }, "hasOtherPlan": { "type": "boolean" }, "isCreditEligible": { "type": "boolean" }, "wasCreditEligible": { "type": "boolean" }, "isPregnant": { "type": "boolean" }, "usesTobacco": { "type": "boolean" }, "isTribalMember": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] }, "program": { "$ref": "#/$defs/Program" }, "pastUse": { "type": "string", "enum": ["low", "medium", "high"] }, "careYear": { "$ref": "#/$defs/CareYearName" }, "care": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "$ref": "#/$defs/Care" } } }, "drugs": { "type": "array", "maxItems": 30, "if": { "minItems": 31 }, "else": { "items": { "$ref": "#/$defs/Prescription" } } } } };
 var schema340 = { "type": "string", "enum": ["low", "medium", "high", "diabetes", "birth"] };
@@ -15555,7 +15555,7 @@ function validate184(data, { instancePath = "", parentData, parentDataProperty, 
   validate184.errors = vErrors;
   return errors === 0;
 }
-function validate1469(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1484(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16012,22 +16012,22 @@ function validate1469(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1469.errors = vErrors;
+  validate1484.errors = vErrors;
   return errors === 0;
 }
-function validate1468(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1483(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1469(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1469.errors : append(vErrors, validate1469.errors);
+  if (!validate1484(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1484.errors : append(vErrors, validate1484.errors);
     errors = vErrors.length;
   }
-  validate1468.errors = vErrors;
+  validate1483.errors = vErrors;
   return errors === 0;
 }
-var checkRebuild = validate1473;
+var checkRebuild = validate1488;
 var schema754 = { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "generation": { "type": "string" }, "mapping": { "type": "string" }, "startedBy": { "$ref": "#/$defs/Actor" }, "requestedAt": { "type": "string", "format": "date-time" }, "beganAt": { "type": "string", "format": "date-time" }, "endedAt": { "type": "string", "format": "date-time" }, "outcome": { "type": "string", "enum": ["finished", "failed", "abandoned"] }, "reason": { "type": "string" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejections": { "type": "object", "additionalProperties": false, "required": ["count", "isComplete", "items"], "properties": { "count": { "type": "integer", "minimum": 0 }, "isComplete": { "type": "boolean" }, "items": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "reason"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "reason": { "type": "string" } } } } } } } } };
-function validate1474(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1489(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16309,21 +16309,21 @@ function validate1474(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1474.errors = vErrors;
+  validate1489.errors = vErrors;
   return errors === 0;
 }
-function validate1473(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1488(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1474(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1474.errors : append(vErrors, validate1474.errors);
+  if (!validate1489(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1489.errors : append(vErrors, validate1489.errors);
     errors = vErrors.length;
   }
-  validate1473.errors = vErrors;
+  validate1488.errors = vErrors;
   return errors === 0;
 }
-var checkRebuildId = validate1476;
-function validate1476(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRebuildId = validate1491;
+function validate1491(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -16333,11 +16333,11 @@ function validate1476(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1476.errors = vErrors;
+  validate1491.errors = vErrors;
   return errors === 0;
 }
-var checkRedriveCount = validate1477;
-function validate1477(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRedriveCount = validate1492;
+function validate1492(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16363,11 +16363,11 @@ function validate1477(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1477.errors = vErrors;
+  validate1492.errors = vErrors;
   return errors === 0;
 }
-var checkRetryAfter = validate1338;
-function validate1338(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRetryAfter = validate1353;
+function validate1353(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -16378,11 +16378,11 @@ function validate1338(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1338.errors = vErrors;
+  validate1353.errors = vErrors;
   return errors === 0;
 }
-var checkRevision = validate1478;
-function validate1479(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevision = validate1493;
+function validate1494(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16508,21 +16508,21 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1479.errors = vErrors;
+  validate1494.errors = vErrors;
   return errors === 0;
 }
-function validate1478(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1493(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1479(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1479.errors : append(vErrors, validate1479.errors);
+  if (!validate1494(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1494.errors : append(vErrors, validate1494.errors);
     errors = vErrors.length;
   }
-  validate1478.errors = vErrors;
+  validate1493.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionNumber = validate1483;
-function validate1483(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionNumber = validate1498;
+function validate1498(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -16536,11 +16536,11 @@ function validate1483(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1483.errors = vErrors;
+  validate1498.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionOperation = validate1484;
-function validate1484(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionOperation = validate1499;
+function validate1499(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -16549,10 +16549,10 @@ function validate1484(data, { instancePath = "", parentData, parentDataProperty,
   if (!(data === "create" || data === "replace" || data === "patch" || data === "delete" || data === "repair")) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema670.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1484.errors = vErrors;
+  validate1499.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionPage = validate1485;
+var checkRevisionPage = validate1500;
 function validate329(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -16632,7 +16632,7 @@ function validate329(data, { instancePath = "", parentData, parentDataProperty, 
   validate329.errors = vErrors;
   return errors === 0;
 }
-function validate1486(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1501(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16696,20 +16696,20 @@ function validate1486(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1486.errors = vErrors;
+  validate1501.errors = vErrors;
   return errors === 0;
 }
-function validate1485(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1500(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1486(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1486.errors : append(vErrors, validate1486.errors);
+  if (!validate1501(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1501.errors : append(vErrors, validate1501.errors);
     errors = vErrors.length;
   }
-  validate1485.errors = vErrors;
+  validate1500.errors = vErrors;
   return errors === 0;
 }
-var checkSearchRequest = validate1489;
+var checkSearchRequest = validate1504;
 var schema815 = { "type": "object", "additionalProperties": false, "properties": { "query": { "$ref": "#/$defs/SearchQuery" }, "size": { "type": "integer", "minimum": 0, "maximum": 100 }, "from": { "type": "integer", "minimum": 0, "maximum": 9900 }, "sort": { "$ref": "#/$defs/SearchSort" }, "aggs": { "$ref": "#/$defs/SearchAggregations" }, "highlight": { "$ref": "#/$defs/SearchHighlight" }, "_source": { "$ref": "#/$defs/SearchSource" }, "track_total_hits": { "anyOf": [{ "title": "a boolean", "type": "boolean" }, { "title": "an integer from 1 to 100000", "type": "integer", "minimum": 1, "maximum": 1e5 }] }, "paged": { "type": "boolean" }, "cursor": { "type": "string", "minLength": 1, "maxLength": 32768 } } };
 var schema816 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "match": { "$ref": "#/$defs/MatchClause" }, "match_phrase": { "$ref": "#/$defs/MatchPhraseClause" }, "multi_match": { "$ref": "#/$defs/MultiMatchClause" }, "term": { "$ref": "#/$defs/TermClause" }, "terms": { "$ref": "#/$defs/TermsClause" }, "range": { "$ref": "#/$defs/RangeClause" }, "exists": { "$ref": "#/$defs/ExistsClause" }, "prefix": { "$ref": "#/$defs/PrefixClause" }, "wildcard": { "$ref": "#/$defs/WildcardClause" }, "fuzzy": { "$ref": "#/$defs/FuzzyClause" }, "ids": { "$ref": "#/$defs/IdsClause" }, "bool": { "$ref": "#/$defs/BoolClause" }, "has_child": { "$ref": "#/$defs/HasChildClause" }, "has_parent": { "$ref": "#/$defs/HasParentClause" }, "parent_id": { "$ref": "#/$defs/ParentIdClause" }, "match_all": { "$ref": "#/$defs/MatchAllClause" } } };
 var schema817 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "anyOf": [{ "title": "a string", "$ref": "#/$defs/MatchWords" }, { "title": "a number", "$ref": "#/$defs/MatchNumber" }, { "title": "a boolean", "$ref": "#/$defs/MatchFlag" }] } }, "properties": { "_id": { "$ref": "#/$defs/MatchWhole" }, "planId": { "$ref": "#/$defs/MatchWhole" }, "attributes": { "$ref": "#/$defs/MatchWhole" }, "_org": { "$ref": "#/$defs/MatchWhole" }, "objectId": { "$ref": "#/$defs/MatchWhole" }, "objectType": { "$ref": "#/$defs/MatchWhole" }, "planType": { "$ref": "#/$defs/MatchWhole" }, "creationDate": { "$ref": "#/$defs/MatchDate" }, "planName": { "$ref": "#/$defs/MatchWords" }, "planName.keyword": { "$ref": "#/$defs/MatchWhole" }, "issuer": { "$ref": "#/$defs/MatchWhole" }, "planYear": { "$ref": "#/$defs/MatchNumber" }, "validFrom": { "$ref": "#/$defs/MatchDate" }, "validTo": { "$ref": "#/$defs/MatchDate" }, "state": { "$ref": "#/$defs/MatchWhole" }, "market": { "$ref": "#/$defs/MatchWhole" }, "metalLevel": { "$ref": "#/$defs/MatchWhole" }, "birthCost": { "$ref": "#/$defs/MatchNumber" }, "diabetesCost": { "$ref": "#/$defs/MatchNumber" }, "fractureCost": { "$ref": "#/$defs/MatchNumber" }, "deductible": { "$ref": "#/$defs/MatchNumber" }, "copay": { "$ref": "#/$defs/MatchNumber" }, "familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "name": { "$ref": "#/$defs/MatchWords" }, "name.keyword": { "$ref": "#/$defs/MatchWhole" }, "code": { "$ref": "#/$defs/MatchWhole" }, "covered": { "$ref": "#/$defs/MatchFlag" }, "coinsurance": { "$ref": "#/$defs/MatchNumber" }, "deductibleApplies": { "$ref": "#/$defs/MatchWhole" } } };
@@ -23687,7 +23687,7 @@ function validate734(data, { instancePath = "", parentData, parentDataProperty, 
   validate734.errors = vErrors;
   return errors === 0;
 }
-function validate1490(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1505(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -23829,20 +23829,20 @@ function validate1490(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1490.errors = vErrors;
+  validate1505.errors = vErrors;
   return errors === 0;
 }
-function validate1489(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1504(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1490(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1490.errors : append(vErrors, validate1490.errors);
+  if (!validate1505(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1505.errors : append(vErrors, validate1505.errors);
     errors = vErrors.length;
   }
-  validate1489.errors = vErrors;
+  validate1504.errors = vErrors;
   return errors === 0;
 }
-var checkSearchResult = validate1497;
+var checkSearchResult = validate1512;
 var schema1262 = { "type": "object", "additionalProperties": false, "required": ["value", "relation"], "properties": { "value": { "type": "integer", "minimum": 0 }, "relation": { "type": "string", "enum": ["eq", "gte"] } } };
 var schema1263 = { "type": "object", "additionalProperties": false, "required": ["objectId", "relation", "planId", "revision", "etag", "score"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "relation": { "$ref": "#/$defs/Relation" }, "planId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "parentId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "score": { "type": ["number", "null"] }, "sort": { "type": "array", "items": { "type": ["string", "number", "boolean", "null"] } }, "source": { "type": "object", "additionalProperties": true }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "innerHits": { "type": "object", "additionalProperties": { "$ref": "#/$defs/SearchInnerResult" } } } };
 var wrapper5 = { validate: validate1257 };
@@ -24421,7 +24421,7 @@ function validate1261(data, { instancePath = "", parentData, parentDataProperty,
   validate1261.errors = vErrors;
   return errors === 0;
 }
-function validate1498(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1513(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -24564,21 +24564,21 @@ function validate1498(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1498.errors = vErrors;
+  validate1513.errors = vErrors;
   return errors === 0;
 }
-function validate1497(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1512(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1498(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1498.errors : append(vErrors, validate1498.errors);
+  if (!validate1513(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1513.errors : append(vErrors, validate1513.errors);
     errors = vErrors.length;
   }
-  validate1497.errors = vErrors;
+  validate1512.errors = vErrors;
   return errors === 0;
 }
-var checkState = validate1502;
-function validate1502(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkState = validate1517;
+function validate1517(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -24591,12 +24591,12 @@ function validate1502(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1502.errors = vErrors;
+  validate1517.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryInclude = validate1339;
-var schema1351 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
-function validate1339(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryInclude = validate1354;
+var schema1405 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
+function validate1354(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -24626,7 +24626,7 @@ function validate1339(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "meant")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1351.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1405.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -24643,11 +24643,11 @@ function validate1339(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1339.errors = vErrors;
+  validate1354.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryLimit = validate1340;
-function validate1340(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryLimit = validate1355;
+function validate1355(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -24661,11 +24661,11 @@ function validate1340(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1340.errors = vErrors;
+  validate1355.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestions = validate1503;
-function validate1504(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestions = validate1518;
+function validate1519(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -24880,20 +24880,20 @@ function validate1504(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1504.errors = vErrors;
+  validate1519.errors = vErrors;
   return errors === 0;
 }
-function validate1503(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1518(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1504(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1504.errors : append(vErrors, validate1504.errors);
+  if (!validate1519(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1519.errors : append(vErrors, validate1519.errors);
     errors = vErrors.length;
   }
-  validate1503.errors = vErrors;
+  validate1518.errors = vErrors;
   return errors === 0;
 }
-var checkTransaction = validate1506;
+var checkTransaction = validate1521;
 var schema221 = { "type": "object", "additionalProperties": false, "required": ["action", "objectId", "revision"], "properties": { "action": { "type": "string", "enum": ["put", "delete", "undo"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "type": "integer", "minimum": 0, "maximum": 9007199254740991 }, "plan": { "$ref": "#/$defs/Plan" } } };
 function validate99(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -24964,7 +24964,7 @@ function validate99(data, { instancePath = "", parentData, parentDataProperty, r
   validate99.errors = vErrors;
   return errors === 0;
 }
-function validate1507(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1522(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -25031,20 +25031,20 @@ function validate1507(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1507.errors = vErrors;
+  validate1522.errors = vErrors;
   return errors === 0;
 }
-function validate1506(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1521(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1507(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1507.errors : append(vErrors, validate1507.errors);
+  if (!validate1522(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1522.errors : append(vErrors, validate1522.errors);
     errors = vErrors.length;
   }
-  validate1506.errors = vErrors;
+  validate1521.errors = vErrors;
   return errors === 0;
 }
-var checkTransactionResult = validate1510;
+var checkTransactionResult = validate1525;
 var schema229 = { "type": "object", "additionalProperties": false, "required": ["objectId", "outcome", "revision"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "outcome": { "type": "string", "enum": ["created", "replaced", "deleted", "unchanged"] }, "revision": { "type": "integer", "minimum": 0 } } };
 function validate109(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -25106,7 +25106,7 @@ function validate109(data, { instancePath = "", parentData, parentDataProperty, 
   validate109.errors = vErrors;
   return errors === 0;
 }
-function validate1511(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1526(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -25178,21 +25178,21 @@ function validate1511(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1511.errors = vErrors;
+  validate1526.errors = vErrors;
   return errors === 0;
 }
-function validate1510(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1525(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1511(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1511.errors : append(vErrors, validate1511.errors);
+  if (!validate1526(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1526.errors : append(vErrors, validate1526.errors);
     errors = vErrors.length;
   }
-  validate1510.errors = vErrors;
+  validate1525.errors = vErrors;
   return errors === 0;
 }
-var checkWords = validate1514;
-function validate1514(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkWords = validate1529;
+function validate1529(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -25208,11 +25208,11 @@ function validate1514(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1514.errors = vErrors;
+  validate1529.errors = vErrors;
   return errors === 0;
 }
-var checkWorkQueue = validate1515;
-function validate1515(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkWorkQueue = validate1530;
+function validate1530(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -25221,7 +25221,7 @@ function validate1515(data, { instancePath = "", parentData, parentDataProperty,
   if (!(data === "search" || data === "history")) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema766.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1515.errors = vErrors;
+  validate1530.errors = vErrors;
   return errors === 0;
 }
 var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", "^[A-Za-z0-9._:~-]{1,128}$": "must be 1 to 128 letters, digits or . _ : ~ -", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{5}[A-Z]{2}[0-9]{7}$": "must be a HIOS plan ID of 14 characters", "^[1-9][0-9]*$": "must be an RxCUI, which is a number without leading zeros", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^(AUTO|auto|[012])$": "must be AUTO, 0, 1, or 2", "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": "must have the form attributes.NAME", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
