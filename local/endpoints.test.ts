@@ -14,7 +14,9 @@ const environment = {
 const folder = mkdtempSync(join(tmpdir(), 'planbase-endpoints-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 const open = (name: string) => {
-  return { ...openInstance(name, {}), folder, secretFolder: join(folder, 'secrets') };
+  // Otherwise, the ports would be those of a running instance.
+  const instance = openInstance(name, { PLANBASE_PORT_BASE: '17480' });
+  return { ...instance, folder, secretFolder: join(folder, 'secrets') };
 };
 
 test('uses the external services of the environment', () => {

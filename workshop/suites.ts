@@ -66,7 +66,7 @@ export const suites: readonly Suite[] = [
   tests('contract', 60, ['test/contract'], { tools: [oasdiff] }),
   tests('unit', 150, ['src', 'generator', 'local', 'cli', 'workshop', 'load'], {
     tools: [jsonSchemaSuite],
-    programs: ['openssl'],
+    programs: ['openssl', 'git'],
   }),
   tests('patterns', 90, ['test/patterns']),
   tests('published', 480, ['test/published'], { lane: 'late', programs: ['chromium'] }),
@@ -85,7 +85,7 @@ export const suites: readonly Suite[] = [
   onEngines('identity', 180, { lane: 'stacks', programs: ['unzip'] }),
   onEngines('operations', 120, { lane: 'stacks', long: true }),
   onEngines('durability', 180, { lane: 'instance' }),
-  onEngines('upgrade', 150, { lane: 'stacks' }),
+  onEngines('upgrade', 150, { lane: 'stacks', programs: ['git'] }),
   onEngines('projections', 60, { lane: 'instance' }),
   onEngines('api', 90, { lane: 'instance', programs: ['nginx'] }),
   onEngines('observability', 60, { lane: 'instance', programs: ['curl'] }),

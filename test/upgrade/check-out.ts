@@ -15,6 +15,7 @@ function run(command: string[], cwd: string, env = process.env): string {
  * folder, and a function that runs its `./dev` and returns the output.
  */
 export function checkOut(commit: string, env = process.env) {
+  if (Bun.which('git') === null) throw new ExplainedError('This needs git. Install it, and try again.');
   // A branch or a tag can move, so the folder has the name of the hash.
   const parse = ['git', 'rev-parse', '--verify', '--quiet', '--end-of-options', `${commit}^{commit}`];
   const { success, stdout } = Bun.spawnSync(parse, { cwd: root });
