@@ -60,7 +60,7 @@ function write(line: number, bytes: Uint8Array | undefined, existing: string | n
 let maxLines = Number.POSITIVE_INFINITY;
 /** What somebody else does after the command has read the stored plans. */
 let beforeImport = () => {};
-let changeSets: readonly { readonly changeSet: string }[] = [];
+let changeSets = {};
 let lastChangeSet = '';
 /** Of an operator, who may import plans for other organisations. */
 const claims = JSON.stringify({ org: 'example.com', sub: 'me', scope: 'plans:admin' });
@@ -74,7 +74,7 @@ const api = Bun.serve({
       const lines = stored().map(({ revision, body }) => `{"revision":${revision},"plan":${body}}\n`);
       return new Response(`${lines.join('')}{"token":"1.1","complete":true}\n`);
     }
-    if (pathname === '/v1/change-sets') return Response.json({ items: changeSets });
+    if (pathname === '/v1/change-sets') return Response.json(changeSets);
     // Like a version without market declarations.
     if (pathname.startsWith('/v1/markets/') || pathname === '/v1/manifest')
       return Response.json({}, { status: 404 });
@@ -117,7 +117,7 @@ beforeEach(() => {
   history.clear();
   beforeImport = () => {};
   actor = 'me';
-  changeSets = [];
+  changeSets = { items: [], isComplete: true };
   maxLines = Number.POSITIVE_INFINITY;
 });
 
@@ -551,11 +551,14 @@ test('an interrupted import starts again if the store was emptied', async () => 
   expect([(await run()).code, stored().length]).toEqual([0, 2]);
 });
 
-test('an interrupted import starts again if it was undone', async () => {
+test.each([
+  ['was undone', () => ({ items: [{ changeSet: newUndoId(lastChangeSet) }], isComplete: true })],
+  ['is too old for the list to show an undo', () => ({ items: [{ changeSet: 'later' }], isComplete: false })],
+])('an interrupted import starts again if it %s', async (_, listChangeSets) => {
   maxLines = 1;
   await run(['1', '2'].map((number) => JSON.stringify(planNumber(number))).join('\n'));
   write(1, Buffer.from(JSON.stringify({ delete: stored()[0]?.plan, revision: newest })), 'replace');
-  changeSets = [{ changeSet: newUndoId(lastChangeSet) }];
+  changeSets = listChangeSets();
   maxLines = Number.POSITIVE_INFINITY;
   expect([stored().length, (await run()).code, stored().length]).toEqual([0, 0, 2]);
 });

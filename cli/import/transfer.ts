@@ -60,13 +60,12 @@ async function openTransfer(
   const [path] = paths;
   const conversion = table?.conversion;
   const journal = path === undefined ? undefined : openJournal(instance, paths, target, conversion);
-  let saved = journal?.position ?? beginning;
-  // The lines before the position may no longer be stored.
-  if (saved.changeSet !== undefined && (await isUndone(toSend(api, signal), saved.changeSet)))
-    saved = beginning;
-  change.id = saved.changeSet ?? change.id;
+  const saved = journal?.position ?? beginning;
+  const wasUndone = saved.changeSet !== undefined && (await isUndone(toSend(api, signal), saved.changeSet));
+  if (!wasUndone) change.id = saved.changeSet ?? change.id;
   const changeHeaders = toChangeHeaders(change.id, table?.reason ?? nameImport(paths));
-  const begin = await confirmPosition(saved, api, signal);
+  // After an undo, the lines before the position are no longer stored.
+  const begin = wasUndone === false ? await confirmPosition(saved, api, signal) : beginning;
   const save = (at: Position) => journal?.save({ ...at, changeSet: change.id });
   try {
     // The change set must outlive a process that is killed right after its first write.
