@@ -45,6 +45,6 @@ export const describeConflict = ({ reason, isPartlyUndone }: Conflict): string =
 export const listCaveats = (writes: readonly Written[]): string[] =>
   writes.some(isCmsImport)
     ? [
-        'An undo restores only plans. The markets stay declared complete, keep the renewals and ZIP codes of the import, and name no source until the right files are imported.',
+        'An undo restores only plans. The markets keep the renewals and ZIP codes of the import, and name no source until the right files are imported. If the import was interrupted, they also have no tax credits until then.',
       ]
     : [];
