@@ -1,5 +1,6 @@
 /** A test write adds a plan without rates, which no quote can find, follows it to the index, and deletes it. */
 
+import { newId } from '../../../plan-files/change-sets/names.ts';
 import { client, listPlans, take, toReason } from '../../api.ts';
 import { readClaims } from '../../claims.ts';
 import { readToken } from '../../session.ts';
@@ -24,7 +25,7 @@ const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Reports each step. `stop` ends the wait for the index; the plan is still deleted. Never rejects. */
 export async function runTestWrite(report: (test: TestWrite) => void, stop: AbortSignal): Promise<void> {
-  let test: TestWrite = { objectId: `pipeline-test-${crypto.randomUUID()}`, step: 'sending' };
+  let test: TestWrite = { objectId: `pipeline-test-${newId()}`, step: 'sending' };
   const { objectId } = test;
   const update = (changes: Partial<TestWrite>) => {
     test = { ...test, ...changes };

@@ -47,5 +47,6 @@ export async function prepareUndo(stored: readonly Stored[], written: readonly W
   return {
     reason: `Undid a change to ${namePlan(plans[0] ?? changes[0]?.after)}`,
     writes: written.map(({ objectId, revision }) => ({ action: 'undo', objectId, revision })),
+    undoes: written[0] && (written[0].changeSet ?? `${written[0].revision}`),
   };
 }

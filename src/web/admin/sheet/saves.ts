@@ -7,6 +7,7 @@ export type Revision = components['schemas']['PlanRevision'];
 export interface Written {
   readonly objectId: string;
   readonly revision: number;
+  readonly changeSet: string | undefined;
   readonly kind: 'create' | 'change' | 'delete';
   /** The variant's revision before it, if that is known. */
   readonly previous: number | undefined;
@@ -33,7 +34,8 @@ export function groupSaves(revisions: readonly Revision[]): Save[] {
   for (const { objectId, revision, operation, ...about } of revisions.toReversed()) {
     if (operation === 'repair') continue;
     const kind = kinds[operation];
-    const key = about.statedByClient?.changeSet ?? revision;
+    const changeSet = about.statedByClient?.changeSet;
+    const key = changeSet ?? revision;
     let save = bySet.get(key);
     if (save === undefined || save.writes.some((write) => write.objectId === objectId)) {
       save = { ...about, kind, writes: [] };
@@ -41,7 +43,7 @@ export function groupSaves(revisions: readonly Revision[]): Save[] {
       saves.push(save);
     }
     if (save.kind !== kind) save.kind = 'change';
-    save.writes.push({ objectId, revision, kind, previous: latest.get(objectId) });
+    save.writes.push({ objectId, revision, changeSet, kind, previous: latest.get(objectId) });
     latest.set(objectId, revision);
   }
   return saves.reverse();

@@ -3,6 +3,7 @@
 import type { PlanChange } from '../../../plan/checks/plan-change.ts';
 import { findVariantInId, listVariantIds, parseObjectId, toPriorYearId } from '../../../plan/id.ts';
 import type { Plan } from '../../../plan/types.ts';
+import { toChangeHeaders } from '../../../plan-files/change-sets/names.ts';
 import { client, listPlans, take } from '../../api.ts';
 import { readClaims } from '../../claims.ts';
 import { ProblemError } from '../../problem.ts';
@@ -50,7 +51,6 @@ export async function readLastYear(objectId: string): Promise<Plan[]> {
 }
 
 const answerTimeoutMs = 30_000;
-const maxReasonLength = 500;
 const kinds = { created: 'create', replaced: 'change', deleted: 'delete' } as const;
 
 /**
@@ -59,11 +59,9 @@ const kinds = { created: 'create', replaced: 'change', deleted: 'delete' } as co
  * @param id of the change set. A transaction that is sent again with it applies once.
  */
 export async function transact(id: string, { reason, writes }: Transaction): Promise<Written[]> {
-  const name = [...reason.replaceAll(/[\p{Cc}\p{Cs}]/gu, ' ')].slice(0, maxReasonLength).join('');
   const header = {
     'Idempotency-Key': id,
-    'Change-Set': id,
-    'Change-Reason': encodeURIComponent(name),
+    ...toChangeHeaders(id, reason),
     // Waits for indexing, so that the next search finds the change.
     Prefer: 'wait=5',
   };
@@ -78,7 +76,9 @@ export async function transact(id: string, { reason, writes }: Transaction): Pro
   });
   return items.flatMap(({ objectId, outcome, revision }, at) => {
     const previous = writes[at]?.action === 'undo' ? undefined : writes[at]?.revision;
-    return outcome === 'unchanged' ? [] : { objectId, revision, kind: kinds[outcome], previous };
+    return outcome === 'unchanged'
+      ? []
+      : { objectId, revision, changeSet: id, kind: kinds[outcome], previous };
   });
 }
 

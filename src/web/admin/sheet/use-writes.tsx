@@ -4,6 +4,7 @@
  */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { count } from '../../../lib/count.ts';
+import { newId, newUndoId } from '../../../plan-files/change-sets/names.ts';
 import { toReason } from '../../api.ts';
 import type { Written } from './saves.ts';
 import { transact } from './store.ts';
@@ -54,7 +55,8 @@ export function useWrites(
   async function prepareAndSend(verb: Verb, prepare: Prepare): Promise<Report | undefined> {
     for (let attempt = 1; ; attempt++) {
       const transaction = await prepare();
-      const sent = transaction && (await send({ ...transaction, verb, id: crypto.randomUUID() }, false));
+      const id = transaction?.undoes === undefined ? newId() : newUndoId(transaction.undoes);
+      const sent = transaction && (await send({ ...transaction, verb, id }, false));
       const isOutdated = sent?.outcome === 'refused' && hasProblem(sent.error, 'precondition-failed');
       if (!isOutdated || attempt === maxAttempts) return sent;
     }

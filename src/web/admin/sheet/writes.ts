@@ -20,6 +20,8 @@ export interface Transaction {
   /** The name of its change set. */
   readonly reason: string;
   readonly writes: readonly Write[];
+  /** The change set that it reverses, or the revision of a write without one. */
+  readonly undoes?: string | undefined;
 }
 
 /** Puts edits over the variants as they are now. Returns undefined if the user must first decide a conflict. */
