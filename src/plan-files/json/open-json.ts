@@ -2,12 +2,13 @@
 import type { Line } from '../../json/lines.ts';
 import { type JsonMessages, parseJson } from '../../json/parse.ts';
 import { isObject, type Json } from '../../json/value.ts';
+import { ExplainedError } from '../../lib/explained-error.ts';
 import { toShownId } from '../../plan/id.ts';
 import type { Plan } from '../../plan/types.ts';
 import { type NamedFile, nameOf, readChunks } from '../../sheets/decode.ts';
 import type { Item } from '../layout.ts';
 import type { PlanFiles } from '../layouts.ts';
-import { PlanFile } from './plan-file.ts';
+import { NotJsonError, PlanFile } from './plan-file.ts';
 
 /** Returns why a value is not a valid plan; undefined if it is. */
 export type FindFault = (value: Json) => Promise<string | undefined>;
@@ -29,7 +30,7 @@ export function openJson(file: NamedFile, findFault: FindFault): PlanFiles {
       const plans = new PlanFile(readChunks(file), 0, maxPlanBytes);
       const seen = new Set<string>();
       let number = 0;
-      for await (const line of plans.lines()) {
+      for await (const line of readLines(plans, name)) {
         const skip = (fault: string): Item => ({
           kind: 'gap',
           text: `Plan ${number} of ${name} was skipped. ${fault}`,
@@ -49,6 +50,16 @@ export function openJson(file: NamedFile, findFault: FindFault): PlanFiles {
       if (plans.isCut) yield { kind: 'gap', text: `${name} is an incomplete export. Export it again.` };
     },
   };
+}
+
+async function* readLines(plans: PlanFile, name: string): AsyncGenerator<Line> {
+  try {
+    yield* plans.lines();
+  } catch (cause) {
+    if (!(cause instanceof NotJsonError)) throw cause;
+    const advice = 'Choose a workbook, a CSV file, plans in JSON, or CMS Public Use Files.';
+    throw new ExplainedError(`${name} is neither a table nor JSON. ${advice}`, { cause });
+  }
 }
 
 /** Reads a plan, or one with its revision as exports have it. Returns a message if it is neither. */

@@ -100,9 +100,11 @@ function recognise(beginning: string): 'lines' | 'objects' | undefined {
   return next.startsWith('{') ? 'lines' : 'objects';
 }
 
-function notJson(first: string): ExplainedError {
+export class NotJsonError extends ExplainedError {}
+
+function notJson(first: string): NotJsonError {
   const isTable = /[,;\t]/.test(first) && !first.startsWith('<');
-  return new ExplainedError(
+  return new NotJsonError(
     isTable
       ? 'The text looks like a table (CSV). Pass its file name instead of using standard input.'
       : 'The file does not begin with a JSON object or list. Convert it to JSON, with plans as in the example of POST /v1/plans.',

@@ -4,10 +4,11 @@ import { listNewFindings } from '../../plan/checks/check-changes.ts';
 import type { EditFinding } from '../../plan/checks/finding.ts';
 import { listSides } from '../../plan/checks/plan-change.ts';
 import { listSiblingIds, listUsualVariants } from '../../plan/checks/variants.ts';
-import { type ChangeLine, describeChanges, removed, writeLine } from '../../plan/document/describe.ts';
+import { type ChangeLine, removed, writeLine } from '../../plan/document/describe.ts';
 import type { Plan } from '../../plan/types.ts';
 import { type Decision, isWritten, type Note, type StoredPlans } from '../decision.ts';
 import type { StatedPlan } from '../stated-plan.ts';
+import { describeVariant } from './describe-variant.ts';
 import { followVariants, type VariantChange } from './follow.ts';
 
 export interface ReviewStore extends StoredPlans {
@@ -35,7 +36,7 @@ export interface ReviewedPlan {
   readonly findings: readonly EditFinding[];
   /** How the plan still differs from the file afterward. */
   readonly notes: readonly InVariants<Note>[];
-  readonly remarks: readonly string[];
+  readonly remarks: readonly InVariants<{ readonly text: string }>[];
 }
 
 /** Returns the review, and the variants to write. */
@@ -49,7 +50,7 @@ export async function reviewPlan(
   const kind = findKindOfChange(variants, written);
   const { objectId = '' } = written[0] ?? decided[0] ?? {};
   const notes = (each: Decided) => (isHeld && isWritten(each) ? [heldNote] : listNotes(each));
-  const remarks = kind === 'unchanged' ? [] : decided.flatMap((each) => each.remarks ?? []);
+  const remarks = (each: Decided) => (each.remarks ?? []).map((text) => ({ text }));
   const plan = {
     objectId,
     name: decided.find(({ name }) => name !== undefined)?.name ?? objectId,
@@ -58,7 +59,7 @@ export async function reviewPlan(
     changes: kind === 'changed' ? gather(written, describeVariant, writeLine) : [],
     findings: written.length === 0 ? [] : listNewFindings(variants),
     notes: gather(decided, notes, ({ text }) => text),
-    remarks: [...new Set(remarks)],
+    remarks: written.length === 0 ? [] : gather(decided, remarks, ({ text }) => text),
   };
   return { plan, written };
 }
@@ -97,9 +98,6 @@ function findKindOfChange(
   if (variants.every(({ before }) => before === undefined)) return 'new';
   return variants.every(({ after }) => after === undefined) ? 'deleted' : 'changed';
 }
-
-const describeVariant = ({ before, after }: VariantChange): ChangeLine[] =>
-  before && after ? describeChanges(before, after) : [{ name: 'Variant', to: after ? 'added' : removed }];
 
 const listNotes = ({ notes, newer = [] }: Decision): Note[] => [
   ...notes,

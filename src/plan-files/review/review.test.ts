@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'bun:test';
 import { byAge, makeVariants } from '../../plan/checks/variants.fixture.ts';
+import { writeLine } from '../../plan/document/describe.ts';
 import { makePlan } from '../../plan/document/make.ts';
 import { openJson } from '../json/open-json.ts';
 import { openFiles } from '../layouts.ts';
@@ -146,6 +147,16 @@ test('the checks compare a variant with those that the file lacks', async () => 
   expect(plans[0].findings.map(({ code }) => code)).toContain('cost-rises');
 });
 
+test('rates that change by one percentage are one line for all variants', async () => {
+  const store = openStore();
+  const plan = { ...makeSilver(1, 440)[1], planName: 'Dearer' };
+  const { plans } = await review(store, JSON.stringify(plan));
+  expect(plans[0].changes.map((line) => [writeLine(line), line.objectIds.length])).toEqual([
+    ['Name: Silver 1 → Dearer', 7],
+    ['Rating area 1, all rates (+10%): $400 → $440', 7],
+  ]);
+});
+
 test('an unedited workbook does not match a plan that has changed since', async () => {
   const store = openStore();
   store.edit(toId('01'), (plan) => Object.assign(plan, { planName: 'Wrong' }), { actor: 'bob' });
@@ -171,6 +182,10 @@ describe('JSON', () => {
     await apply(store, JSON.stringify({ revision: toRevision('01'), plan }, null, 2));
     expect(store.plans[toId('01')]).toEqual(plan);
     expect(store.plans[toId('00')].planCostShares.deductible).toBe(4000);
+  });
+
+  test('other text is refused', async () => {
+    await expect(review(openStore(), 'Dear team\nhello')).rejects.toThrow('is neither a table nor JSON');
   });
 
   test('what cannot be used is named, and the other plans are imported', async () => {

@@ -20,9 +20,9 @@ interface Props {
 export function Apply({ checked, state }: Props) {
   const { doing, progress = 0, saved } = state;
   const bar = useRef<HTMLElement>(null);
-  // The button that had the focus is gone.
+  // The button that had the focus is gone. Scrolling to the bar would skip the findings.
   useEffect(() => {
-    if (document.activeElement === document.body) bar.current?.focus();
+    if (document.activeElement === document.body) bar.current?.focus({ preventScroll: true });
   }, [doing]);
   return (
     <section class="bar card row" aria-label="Apply" ref={bar} tabIndex={-1}>

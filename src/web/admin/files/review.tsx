@@ -22,6 +22,7 @@ export function Review({ checked, state }: { readonly checked: Checked; readonly
       {/* Ids and file names can be wider than a phone. */}
       <div class="two file-review" style={{ overflowWrap: 'anywhere' }}>
         <div>
+          {hasEffect && !state.isUndone && <Credits checked={checked} state={state} />}
           {written.length > 0 && !state.isUndone && <Checks plans={written} />}
           <section class="card part" aria-labelledby="what">
             <h2 id="what">{state.saved === undefined ? 'What would change' : 'What the file changes'}</h2>
@@ -30,7 +31,6 @@ export function Review({ checked, state }: { readonly checked: Checked; readonly
           </section>
         </div>
         <div>
-          {hasEffect && !state.isUndone && <Credits checked={checked} state={state} />}
           {noted.length > 0 && <NotApplied plans={noted} state={state} />}
           {cells.length > 0 && (
             <section class="card part side note" aria-labelledby="cells">
@@ -102,7 +102,6 @@ function PlanChanges({ plan }: { readonly plan: ReviewedPlan }) {
       <h3>
         <PlanLink {...plan} /> <small>{about.filter(Boolean).join(', ')}</small>
       </h3>
-      {remarks.length > 0 && <p class="soft">{remarks.map(toSentence).join(' ')}</p>}
       {list(changes.slice(0, maxLines))}
       {changes.length > maxLines && (
         <details>
@@ -110,6 +109,11 @@ function PlanChanges({ plan }: { readonly plan: ReviewedPlan }) {
           {list(changes.slice(maxLines))}
         </details>
       )}
+      {remarks.map(({ text, objectIds }) => (
+        <p key={text} class="soft">
+          {toSentence(text)} <InVariants of={objectIds} />
+        </p>
+      ))}
     </>
   );
 }

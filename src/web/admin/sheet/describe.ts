@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../../lib/group-by.ts';
 import type { PlanChange } from '../../../plan/checks/plan-change.ts';
+import { type AreaRates, describeScaling } from '../../../plan/document/area-rates.ts';
 import {
   type ChangeLine,
   describeRevisions,
@@ -14,8 +15,7 @@ import { listCostFields } from './cost-fields.ts';
 import { listDetailFields } from './detail-fields.ts';
 import { applyEdits, type Edit } from './edits.ts';
 import { type Field, isSame } from './field.ts';
-import { describeScaling, isRateField, listRateFields } from './rate-fields.ts';
-import type { AreaRates } from './rate-slots.ts';
+import { isRateField, listRateFields } from './rate-fields.ts';
 
 export interface SharedLine extends ChangeLine {
   /** The variants with this change. */

@@ -1,13 +1,14 @@
 /** Adds a rating area to a draft. */
+
 import { ageCurve, followsFederalCurve } from '../../../plan/checks/age-curve.ts';
+import { type AreaRates, findBaseRate } from '../../../plan/document/area-rates.ts';
 import { findKind } from '../../../plan/kind.ts';
 import { fromCents, takeShare, toCents } from '../../../plan/money.ts';
 import { adultAge } from '../../../plan/rating/household.ts';
 import { ageBands } from '../../../plan/rating/premium.ts';
 import type { Plan, Premium } from '../../../plan/types.ts';
 import { applyEdits, type Draft, setCell } from './edits.ts';
-import { findBaseRate, listRateFields, scale, toRateField } from './rate-fields.ts';
-import type { AreaRates } from './rate-slots.ts';
+import { listRateFields, scale, toRateField } from './rate-fields.ts';
 
 /** A way to get an area's other rates from that of one adult. */
 export interface RateShape {

@@ -1,5 +1,6 @@
 /** The rows of rates: one for each rating area and period. Typing into a row scales all its rates. */
 
+import { type AreaRates, describeScaling, findBaseRate } from '../../../plan/document/area-rates.ts';
 import { readKey } from '../../../plan/document/difference.ts';
 import { present } from '../../../plan/document/make.ts';
 import { listCounties } from '../../../plan/document/stated-rates.ts';
@@ -7,7 +8,7 @@ import { fromCents, takeShare, toCents } from '../../../plan/money.ts';
 import type { Plan, Premium } from '../../../plan/types.ts';
 import { readDollars } from './cost-fields.ts';
 import { type Field, type Reading, uniqueFields } from './field.ts';
-import { type AreaRates, findRate, rateSlots, showRate } from './rate-slots.ts';
+import { rateSlots, showRate } from './rate-slots.ts';
 
 export type Places = Pick<Premium, 'counties' | 'zipCodes'>;
 
@@ -18,10 +19,6 @@ export interface RateField extends Field<AreaRates> {
   /** The key that one more table for this area and period would have. */
   readonly nextKey: string;
 }
-
-/** The rate that people type: that of one adult with family tiers, else at 21, or else at the youngest age. */
-export const findBaseRate = (rates: AreaRates): number | undefined =>
-  rates.familyPrices?.adult ?? findRate(rates, 21) ?? Object.values(rates.prices ?? {})[0];
 
 export function scale(rates: AreaRates, factor: number): AreaRates {
   const each = (prices: Readonly<Record<string, number>> | undefined) =>
@@ -57,18 +54,6 @@ function parseRates(text: string, shown: AreaRates | undefined, stored?: AreaRat
   return toCents(base * factor) > 0
     ? { value: scale(rates, factor) }
     : { error: 'Enter a rate, such as $412.50, or a change, such as -5% or +2.5%.' };
-}
-
-/** Such as `−5%`; undefined unless all rates have changed by one percentage, apart from rounding. */
-export function describeScaling(from: AreaRates, to: AreaRates): string | undefined {
-  const list = (rates: AreaRates) =>
-    [rates.prices, rates.tobaccoPrices, rates.familyPrices].flatMap((each) => Object.values(each ?? {}));
-  const factor = (findBaseRate(to) ?? 0) / (findBaseRate(from) ?? 0);
-  const [before, after] = [list(from), list(to)];
-  const isScaled = after.every((rate, at) => Math.abs(rate - (before[at] ?? 0) * factor) < 0.05);
-  if (!isScaled || before.length !== after.length || factor === 1) return undefined;
-  const percent = Math.abs(factor - 1) * 100;
-  return `${factor < 1 ? '−' : '+'}${Number(percent < 0.1 ? percent.toPrecision(1) : percent.toFixed(1))}%`;
 }
 
 const toKey = ({ ratingArea, validFrom }: Premium) => readKey(present({ ratingArea, validFrom }), true);

@@ -1,18 +1,14 @@
 /** The single rates of a rating area: one for each age, tobacco age, and family tier. */
+
 import { toMoney } from '../../../plan/care/cost-sharing.ts';
 import { nameTier } from '../../../plan/checks/rate-names.ts';
+import { type AgeList, type AreaRates, findRate, unknownLists } from '../../../plan/document/area-rates.ts';
 import { present } from '../../../plan/document/make.ts';
 import { fromCents, toCents } from '../../../plan/money.ts';
 import { familyTiers } from '../../../plan/rating/household.ts';
 import { ageBands, listBandRates } from '../../../plan/rating/premium.ts';
-import type { Premium } from '../../../plan/types.ts';
 import { readDollars } from './cost-fields.ts';
 import { type Slot, toParse, withProperty } from './field.ts';
-
-export type AreaRates = Pick<
-  Premium,
-  'prices' | 'tobaccoPrices' | 'familyPrices' | 'unknownAges' | 'unknownTobaccoAges'
->;
 
 export type RateSlot = Slot<AreaRates, number>;
 
@@ -25,15 +21,6 @@ export function readRate(text: string): number | undefined {
 }
 
 const asRate = { show: showRate, parse: toParse(readRate, 'Enter a rate, such as $412.50.') };
-
-const unknownLists = { prices: 'unknownAges', tobaccoPrices: 'unknownTobaccoAges' } as const;
-type AgeList = keyof typeof unknownLists;
-
-/** Returns undefined if the rate is unknown, or the plan is not sold at this age. */
-export function findRate(rates: AreaRates, age: number, list: AgeList = 'prices'): number | undefined {
-  const rate = listBandRates(rates[list], rates[unknownLists[list]])[ageBands.indexOf(age)];
-  return typeof rate === 'number' ? rate : undefined;
-}
 
 /**
  * A stored rate holds until the next age that has one, so older ages get their own, or are marked as unknown. Only

@@ -1,5 +1,6 @@
 import { useId, useRef, useState } from 'preact/hooks';
 import { count } from '../../../lib/count.ts';
+import { type AreaRates, describeScaling, findRate } from '../../../plan/document/area-rates.ts';
 import { listCounties } from '../../../plan/document/stated-rates.ts';
 import { findKind } from '../../../plan/kind.ts';
 import type { Plan, Premium } from '../../../plan/types.ts';
@@ -14,8 +15,8 @@ import { CellInput } from './cell.tsx';
 import { type Editor, toCell } from './editor.ts';
 import { applyEdits, typeInto } from './edits.ts';
 import { isSame } from './field.ts';
-import { describeScaling, readFactor } from './rate-fields.ts';
-import { type AreaRates, ageRows, findRate, tierSlots } from './rate-slots.ts';
+import { readFactor } from './rate-fields.ts';
+import { ageRows, tierSlots } from './rate-slots.ts';
 
 type Group = Editor['rateGroups'][number];
 type Sample = readonly [title: string, read: (rates: AreaRates) => number | undefined];

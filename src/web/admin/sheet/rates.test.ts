@@ -1,11 +1,12 @@
 import { expect, test } from 'bun:test';
 import { checkPlan } from '../../../plan/checks/check-plan.ts';
+import { findRate } from '../../../plan/document/area-rates.ts';
 import { findConflicts, settle } from './conflicts.ts';
 import { evaluate, layOut } from './editor.ts';
 import { emptyDraft, nameCell, putBack, removeRow } from './edits.ts';
 import { listCellsOf } from './findings.ts';
 import { addArea, listRateShapes } from './new-area.ts';
-import { findRate, rateSlots } from './rate-slots.ts';
+import { rateSlots } from './rate-slots.ts';
 import { apply, edit, findCell, silver, type } from './sheet.fixture.ts';
 
 const age = (years) => `Rating area 1 / Age ${years}`;

@@ -59,6 +59,11 @@ export function SaveBar(props: {
       const isInformed = effect !== undefined || (await confirmCredits('Save these changes?', changes));
       return isInformed ? props.prepare(reason) : undefined;
     });
+  useLayoutEffect(() => {
+    // The bar must not come to cover the cell that is being edited.
+    if (document.activeElement?.matches('.cell input'))
+      document.activeElement.scrollIntoView({ block: 'nearest' });
+  }, [isDirty(draft), showsEffect]);
   const discard = () => change(() => emptyDraft);
   if (!isDirty(draft) && !isBusy && writes.report === undefined) return null;
   const variantCount = new Set(edits.map(({ objectId }) => objectId)).size;
