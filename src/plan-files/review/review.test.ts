@@ -89,9 +89,9 @@ describe('variants', () => {
 
   test('a reduction keeps its cost sharing to itself, but all share a name', async () => {
     const store = openStore();
-    await apply(store, `plan,planYear,planName,deductible,benefit\n${toId('05')},2026,Better,450,`);
+    await apply(store, `plan,planYear,planName,deductible,benefit\n${toId('06')},2026,Better,450,`);
     expect(read(store, ({ planCostShares }) => planCostShares.deductible)).toEqual([
-      5000, 5000, 0, 5000, 3000, 450, 0,
+      5000, 5000, 0, 5000, 3000, 500, 450,
     ]);
     expect(new Set(read(store, ({ planName }) => planName))).toEqual(new Set(['Better']));
   });

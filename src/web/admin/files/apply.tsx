@@ -24,6 +24,10 @@ export function Apply({ checked, state }: Props) {
   useEffect(() => {
     if (document.activeElement === document.body) bar.current?.focus({ preventScroll: true });
   }, [doing]);
+  // Each result is at the top of the page.
+  useEffect(() => {
+    scrollTo(0, 0);
+  }, [checked, saved]);
   return (
     <section class="bar card row" aria-label="Apply" ref={bar} tabIndex={-1}>
       {isSaving(state) && (

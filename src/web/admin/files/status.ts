@@ -7,11 +7,12 @@ import type { FilesState } from './session.ts';
 export const isIllegal = ({ findings }: ReviewedPlan): boolean =>
   findings.some(({ severity }) => severity === 'illegal');
 
-/** Whether the stored plans will still differ from the file. */
+/** Whether the stored plans will still lack something that the file says. They may also keep what it does not mention. */
 const leavesOut = ({ plans, cells, gaps }: Checked): boolean =>
-  cells.length + gaps.length > 0 || plans.some(({ notes, writes }) => notes.length > 0 || writes === 0);
+  cells.length + gaps.length > 0 ||
+  plans.some(({ notes }) => notes.some(({ remedy }) => remedy !== 'remove-missing'));
 
-export function toTitle({ doing, files, checked, saved, isUndone }: FilesState): string {
+export function toTitle({ doing, files, checked, saved, isUndone, error }: FilesState): string {
   if (doing === 'check') return files.length > 0 ? 'Reading the file' : 'Reading the market';
   if (checked === undefined) return 'Update plans from a file';
   const isDone = saved !== undefined && doing === undefined;
@@ -19,6 +20,8 @@ export function toTitle({ doing, files, checked, saved, isUndone }: FilesState):
     if (!isDone || !saved.isComplete) return 'The year would be declared complete';
     return isUndone ? 'The declaration is undone' : 'The year is declared complete';
   }
+  if (isDone && error !== undefined && !saved.isComplete)
+    return `The ${isUndone ? 'undo' : 'import'} was interrupted`;
   if (isDone) return `${count(saved.saved, 'plan')} ${isUndone ? 'undone' : 'saved'}`;
   if (checked.writes === 0)
     return checked.declarations.length === 0 ? 'Nothing would change' : 'No plan would change';
@@ -44,14 +47,17 @@ export function toStatus({ doing, progress = 0, checked, saved, isUndone, error 
   const refused =
     refusedIds.size > 0 &&
     `Not ${isUndone ? 'undone' : 'saved'}: ${count(refusedIds.size, 'plan')} (see below).`;
-  // After an error, some of the remaining plans may have been saved anyway.
-  const most = error === undefined ? '' : 'at most ';
-  if (saved.left > 0) return join([refused, `Remaining: ${most}${count(saved.left, 'plan')}.`]);
+  const left = count(saved.left, 'plan');
+  if (saved.left > 0 && error === undefined) return join([refused, `Remaining: ${left}.`]);
+  if (saved.left > 0) {
+    const known = `${isUndone ? 'Undone' : 'Saved'}: ${count(saved.saved, 'plan')}. Not confirmed: ${left}.`;
+    return join([known, refused, 'Continue finishes it, and never applies a change twice.']);
+  }
   if (!saved.isComplete) return join([refused, 'The market is not declared yet.']);
   if (isUndone) return refused || 'All done.';
   const stored = checked.plans.filter(({ objectId }) => !refusedIds.has(objectId));
-  const left = leavesOut(checked) && 'A part of the file was not applied.';
-  return join([refused, describeFindings(stored, 'now'), left]) || 'All done.';
+  const partly = leavesOut(checked) && 'A part of the file was not applied.';
+  return join([refused, describeFindings(stored, 'now'), partly]) || 'All done.';
 }
 
 const join = (sentences: readonly (string | false)[]): string => sentences.filter(Boolean).join(' ');
@@ -72,7 +78,7 @@ export function explainNoChange(checked: Checked, { files }: FilesState): string
     return checked.gaps.length + checked.declarations.length > 0
       ? 'No plan changes.'
       : 'Nothing. The year is already declared complete with these plans.';
-  if (leavesOut(checked))
+  if (leavesOut(checked) || checked.plans.length > 0)
     return 'Nothing, but the file differs from the stored plans, or has parts that cannot be used.';
   if (checked.matching === 0) return 'Nothing. The file has no plans.';
   return 'Nothing. The stored plans already match the values that were read from the file.';
