@@ -1,6 +1,7 @@
 import type { Bench, LoneBench } from './bench.ts';
 import { bookBench } from './book.ts';
 import { cachedBench } from './cached.ts';
+import { consumersBench } from './consumers.ts';
 import { countryBench } from './country.ts';
 import { dayBench } from './day.ts';
 import { drugsBench } from './drugs.ts';
@@ -23,6 +24,7 @@ export const benches: readonly (Bench | LoneBench)[] = [
   stallsBench,
   writesBench,
   wordsBench,
+  consumersBench,
   countryBench,
   fetchBench,
   publishBench,

@@ -20,7 +20,7 @@ export interface Serving {
 }
 
 /**
- * Starts a server that listens on API_PORT, as in production: it logs to a file. Resolves when the path `probe` answers.
+ * Starts a server that listens on API_PORT or HEALTH_PORT, as in production: it logs to a file. Resolves when the path `probe` answers.
  *
  * @param root the checkout whose code and Bun it runs
  */
@@ -36,7 +36,7 @@ export async function startServer(
   const output = openSync(log, 'w');
   const child = Bun.spawn([...dependent, join(root, 'node_modules/.bin/bun'), ...command], {
     cwd: root,
-    env: { ...process.env, ...settings, ...place.env, API_PORT: port },
+    env: { ...process.env, ...settings, ...place.env, API_PORT: port, HEALTH_PORT: port },
     stdio: ['ignore', output, output],
   });
   closeSync(output);
