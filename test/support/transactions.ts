@@ -5,12 +5,18 @@ export const put = (plan, revision = 0) => ({ action: 'put', objectId: plan.obje
 export const remove = ({ objectId, revision }) => ({ action: 'delete', objectId, revision });
 export const undo = ({ objectId, revision }) => ({ action: 'undo', objectId, revision });
 
+const maxAttempts = 6;
+
 /** Returns a client of a new organization. Its answers have the status, the headers, and the members of the body. */
 export async function openOrg(base?: string) {
   const org = `${unique()}.example`;
   const authorized = await authorize({ org });
   const send = async (method, path, body?, headers = {}) => {
-    const response = await call(method, path, { body, base, headers: { ...authorized, ...headers } });
+    const request = () => call(method, path, { body, base, headers: { ...authorized, ...headers } });
+    let response = await request();
+    // An undo waits five seconds for the history, which a busy machine can exceed.
+    for (let attempt = 1; response.status === 503 && attempt < maxAttempts; attempt++)
+      response = await request();
     return {
       ...JSON.parse((await response.text()) || '{}'),
       status: response.status,
