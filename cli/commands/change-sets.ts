@@ -6,7 +6,7 @@ import { type ChangeSet, listChangeSets, type Written } from '../../src/plan-fil
 import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { table } from '../../src/terminal/print.ts';
 import { findWrites } from '../change-sets/find-writes.ts';
-import { toSend } from '../import/api.ts';
+import { type Api, get, toSend } from '../import/api.ts';
 import { apiOptions, openApi } from './api-options.ts';
 
 export const changeSets = defineCommand(
@@ -31,12 +31,15 @@ export const changeSets = defineCommand(
     if (others.length > 0) throw new UsageError('Give at most one change set.');
     if (id !== undefined && (period.from ?? period.to) !== undefined)
       throw new UsageError('--from and --to apply only to the list of change sets.');
-    const send = toSend(openApi(values, chooseInstance(env), env), onInterrupt());
+    const [api, signal] = [openApi(values, chooseInstance(env), env), onInterrupt()];
+    const send = toSend(api, signal);
     if (id !== undefined) {
       const writes = await findWrites(send, id, org);
       console.log(json ? JSON.stringify(writes) : tabulateWrites(writes));
       return 0;
     }
+    if (await isHistoryBehind(api, signal))
+      console.error('The history has not caught up yet, so the newest writes may be missing.');
     const { items, isComplete } = await listChangeSets(send, { org, ...period });
     if (json) console.log(JSON.stringify(items));
     else console.log(items.length === 0 ? 'Found no change sets.' : tabulateSets(items));
@@ -44,6 +47,13 @@ export const changeSets = defineCommand(
     return 0;
   },
 );
+
+/** Waits for a few seconds until the history has every write so far. */
+async function isHistoryBehind(api: Api, signal: AbortSignal): Promise<boolean> {
+  const token = (await get(api, '/v1/manifest?limit=1', signal, [404, 503])).headers.get('change-token');
+  if (token === null) return false;
+  return !(await get(api, '/v1/revisions?limit=1', signal, [503], { 'change-token': token })).ok;
+}
 
 function toTime(option: string, text: string | undefined): string | undefined {
   if (text === undefined) return undefined;
