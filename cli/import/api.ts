@@ -2,6 +2,7 @@ import { readReason } from '../../src/lib/describe-problem.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { fetchWithRetries } from '../../src/lib/fetch-with-retries.ts';
 import type { Send } from '../../src/plan-files/change-sets/history.ts';
+import { type MarketName, toMarketPath } from '../../src/plan-files/declarations.ts';
 import { throwUnreachable } from '../../src/terminal/unreachable.ts';
 
 /** An API, and tokens for it. */
@@ -71,3 +72,12 @@ export const toSend =
   (api: Api, signal: AbortSignal): Send =>
   (method, path, body, headers) =>
     send(api, method, path, body, signal, headers);
+
+/** Requests a market's declaration with its `optionalPlans`, or without them from an API that refuses the parameter. */
+export async function requestMarket(
+  request: (path: string) => Promise<Response>,
+  market: MarketName,
+): Promise<Response> {
+  const response = await request(`${toMarketPath(market)}&hasOptionalPlans=true`);
+  return response.status === 400 ? await request(toMarketPath(market)) : response;
+}

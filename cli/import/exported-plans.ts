@@ -5,7 +5,7 @@ import { isFromCms } from '../../src/plan-files/imported-plan.ts';
 import type { StoredPlan } from '../../src/plan-files/layout.ts';
 import { Revisions } from '../../src/plan-files/revisions.ts';
 import type { components } from '../../src/routes/generated/types.ts';
-import { type Api, DeniedError, get, isDenied, send, toRefusal } from './api.ts';
+import { type Api, DeniedError, get, isDenied, requestMarket, send, toRefusal } from './api.ts';
 import { toCanonicalText } from './plan-text.ts';
 import { readExport } from './read-export.ts';
 
@@ -80,7 +80,10 @@ export class ExportedPlans implements StoredPlans {
   }
 
   async readDeclaration(market: MarketName) {
-    const response = await send(this.#api, 'GET', toMarketPath(market), undefined, this.#signal);
+    const response = await requestMarket(
+      (path) => send(this.#api, 'GET', path, undefined, this.#signal),
+      market,
+    );
     if (response.ok) return (await response.json()) as Schemas['MarketDeclaration'];
     // With 400, no market can have such a name.
     if (response.status === 400 || response.status === 404) return {};

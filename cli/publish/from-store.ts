@@ -1,10 +1,10 @@
+import { listBenchmarkGroups } from '../../src/plan/rating/declaration.ts';
 import { Fingerprints, settleSources } from '../../src/plan/rating/fingerprint.ts';
 import { toPlanCard } from '../../src/plan/rating/rate-card.ts';
 import type { MarketDeclaration } from '../../src/plan/types.ts';
 import { getOrAdd } from '../../src/plan-files/cms/values.ts';
-import { toMarketPath } from '../../src/plan-files/declarations.ts';
 import { ApiTarget } from '../drugs/api-target.ts';
-import { type Api, get } from '../import/api.ts';
+import { type Api, get, requestMarket } from '../import/api.ts';
 import { PlanChecks } from '../import/plan-checks.ts';
 import { readExport } from '../import/read-export.ts';
 import type { Edition } from './edition.ts';
@@ -28,9 +28,16 @@ export async function addStore(edition: Edition, api: Api, signal: AbortSignal):
   const years = new Set(markets.flatMap(({ planYear }) => [planYear - 1, planYear, planYear + 1]));
   for (const state of new Set(markets.map((market) => market.state))) {
     for (const planYear of years) {
-      const response = await get(api, toMarketPath({ org, state, planYear }), signal, [400, 404]);
+      const response = await requestMarket((path) => get(api, path, signal, [400, 404]), {
+        org,
+        state,
+        planYear,
+      });
       if (!response.ok) continue;
-      const declared = (await response.json()) as MarketDeclaration;
+      const stored = (await response.json()) as MarketDeclaration;
+      const declared = stored.optionalPlans
+        ? { ...stored, benchmarkPlans: listBenchmarkGroups(stored), optionalPlans: [] }
+        : stored;
       const sources = declared.sources && settleSources(declared.sources, fingerprintsOf(planYear));
       edition.declare({ state, planYear }, { ...declared, ...(sources && { sources }) });
     }

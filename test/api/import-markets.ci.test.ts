@@ -6,7 +6,7 @@ import { FilesApi, SinglePlans } from '../../src/web/ui/worker/api.ts';
 import { makeMarketFiles } from '../fixtures/market-files.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
-import { api, call, token } from '../support/planbase.ts';
+import { api, call, token, until } from '../support/planbase.ts';
 import { unique } from '../support/plans.ts';
 
 setDefaultTimeout(60_000);
@@ -208,9 +208,18 @@ P,2027,PPO,TX,Silver,Individual,1,2027-01-01,0,X-ray,yes`,
   const imported = await org.import(table);
   expect(imported).toMatchObject({ code: 0 });
   expect(await org.benchmark()).toBe(500);
+  const site = join(org.folder, 'site');
+  expect(await org.run('publish', site, '--org', org.name)).toMatchObject({ code: 0 });
+  const quote = ['quote', '--from', site, '--county', '48201', '--age', '40', '--income', '30000', '--json'];
+  const { output } = await readEnd(
+    Bun.spawn([process.execPath, 'cli/main.ts', ...quote], { stderr: 'pipe' }),
+  );
+  expect(JSON.parse(output).subsidy.benchmark).toBe(500);
   expect((await org.run('undo', findChangeSet(imported), '--write')).output).toContain('deleted 1 plan');
   expect(await org.benchmark()).toBe(520);
-  expect((await org.run('change-sets')).output).toMatch(/ann +1 deleted +Undo: Imported new.csv and 1 more/);
+  await until('the undo is listed', 60_000, async () =>
+    /ann +1 deleted +Undo: Imported new.csv and 1 more/.test((await org.run('change-sets')).output),
+  );
 });
 
 test('corrected files give the results of the corrected files alone, and keep edits and history', async () => {

@@ -1,5 +1,6 @@
 /** Compares a market that CMS files list with the stored one, before anything is written. */
 import { inGroups } from '../../lib/groups.ts';
+import { keepOptional } from '../../plan/rating/declaration.ts';
 import type { MarketDeclaration } from '../../plan/types.ts';
 import { type Decision, maxConcurrent } from '../decision.ts';
 import { Declarations, type MarketName, type Scope } from '../declarations.ts';
@@ -40,7 +41,10 @@ export async function measureStoredMarket(market: StoredMarket): Promise<Measure
   const declarations = new Declarations(market.scope);
   for (const fact of market.facts) declarations.addFact(name.org, fact);
   const next = { ...declared };
-  for (const { body } of declarations.list()) Object.assign(next, body);
+  for (const { body } of declarations.list()) {
+    Object.assign(next, body);
+    if (body.benchmarkPlans !== undefined) next.optionalPlans = keepOptional(declared, body.benchmarkPlans);
+  }
   // The landscape file only confirms amounts here. An import reports its differences after it has stored the plans.
   const [comparison] = checkMarkets([{ name, quoted }], landscapes, false).comparisons;
   const counties = comparison?.listCounties('agrees') ?? [];

@@ -1,7 +1,12 @@
 /** Finds a market's benchmarks before and after a change that is sent with `updatesBenchmark`, as quotes would. */
 import { listCounties, listSoldCounties } from '../document/stated-rates.ts';
 import { findRatingArea } from '../position/state-market.ts';
-import { type BenchmarkPlans, checkAgainst, type DeclaredPlans } from '../rating/declaration.ts';
+import {
+  type BenchmarkPlans,
+  checkAgainst,
+  type DeclaredPlans,
+  keepOptional,
+} from '../rating/declaration.ts';
 import { withoutMixing } from '../rating/fictional.ts';
 import { hasTiers, type Market } from '../rating/market.ts';
 import { listMarketMoves, listNewlyOptional, type MarketMove } from '../rating/market-moves.ts';
@@ -70,11 +75,8 @@ const toLineup = ({ county, cards, declared }: Market) => [
 /** Returns the declaration as the change would leave it. */
 function declare(stored: StoredMarket, changes: readonly PlanChange[]): DeclaredPlans {
   const { declared, redeclared, state, planYear } = stored;
-  if (redeclared !== undefined) {
-    const required = new Set(redeclared.flatMap(({ objectIds }) => objectIds));
-    const optionalPlans = (declared.optionalPlans ?? []).filter((objectId) => !required.has(objectId));
-    return { ...declared, benchmarkPlans: redeclared, optionalPlans };
-  }
+  if (redeclared !== undefined)
+    return { ...declared, benchmarkPlans: redeclared, optionalPlans: keepOptional(declared, redeclared) };
   const moves = changes
     .flatMap(({ before, after }) => listMarketMoves((before ?? after)?.objectId ?? '', before, after))
     .filter(({ market }) => market.state === state && market.planYear === planYear);

@@ -36,6 +36,12 @@ export function listBenchmarkGroups({
   ];
 }
 
+/** Returns the plans that stay optional when these are declared, as the store would leave them. */
+export function keepOptional({ optionalPlans = [] }: DeclaredPlans, declared: BenchmarkPlans): string[] {
+  const required = new Set(declared.flatMap(({ objectIds }) => objectIds));
+  return optionalPlans.filter((objectId) => !required.has(objectId));
+}
+
 const appliesTo = ({ counties }: { readonly counties?: readonly string[] }, county: string): boolean =>
   counties?.includes(county) ?? true;
 
