@@ -59,5 +59,9 @@ export async function openHistory(
   if (token === undefined) await waits.untilStored(caller, signal);
   else await waits.untilVisible('history', caller, token, signal);
   await refreshForQueries(search, token !== undefined);
+  return await findHistoryScope(store, caller);
+}
+
+export async function findHistoryScope(store: Context['store'], caller: Caller): Promise<HistoryScope> {
   return { org: caller.all ? undefined : caller.org, from: await readBirth(store) };
 }

@@ -11,7 +11,7 @@ import { acquireSlot } from '../limits.ts';
 import { notFound } from '../problems.ts';
 import { decodeChangeToken, revisionForm } from '../revision-names.ts';
 import { toSummary } from '../revision-summary.ts';
-import { findRevision, openHistory } from '../revisions.ts';
+import { findHistoryScope, findRevision, openHistory } from '../revisions.ts';
 import { chooseOrg } from './markets.ts';
 
 /** `GET` and `HEAD /v1/plans/{objectId}/revisions` */
@@ -121,7 +121,10 @@ async function openPeriod(
   return {
     sinceMs: from === undefined ? undefined : toMs('from', from),
     atMs: to === undefined ? undefined : toMs('to', to) - 1,
-    ...(await openHistory(context, caller, token, signal)),
+    // A later page has only older revisions than the first, which has waited for them.
+    ...('cursor' in query && query.cursor !== undefined
+      ? await findHistoryScope(context.store, caller)
+      : await openHistory(context, caller, token, signal)),
   };
 }
 
