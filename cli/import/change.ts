@@ -1,33 +1,45 @@
 import { basename } from 'node:path';
-import { ExplainedError } from '../../src/lib/explained-error.ts';
-import type { Send } from '../../src/plan-files/change-sets/history.ts';
 import { isUndoOf } from '../../src/plan-files/change-sets/names.ts';
+import { toPlanPath } from '../../src/plan-files/revisions.ts';
 import type { components } from '../../src/routes/generated/types.ts';
+import { type Api, get } from './api.ts';
+import type { Position } from './journal.ts';
 
 export function nameImport([first, ...others]: readonly string[]): string {
   if (first === undefined) return 'Imported from standard input';
   return `Imported ${basename(first)}${others.length > 0 ? ` and ${others.length} more` : ''}`;
 }
 
+/** Asks only once, because an import must work without the history. Returns undefined if the request fails. */
+const ask = (api: Api, path: string, signal: AbortSignal, expected: readonly number[]) =>
+  get(api, path, signal, expected, { 'cache-control': 'no-cache' }).catch(() => undefined);
+
 /** A token that may only write cannot list change sets, and 1.0.0 has none. */
 const withoutChangeSets = [403, 404];
 
-/** Whether a change set has been undone, at least in part. Undefined if the history does not show it. */
-export async function isUndone(send: Send, id: string): Promise<boolean | undefined> {
-  const response = await send('GET', '/v1/change-sets').catch((error: unknown) => {
-    if (error instanceof ExplainedError) return undefined;
-    throw error;
-  });
-  if (response === undefined || !response.ok)
-    return withoutChangeSets.includes(response?.status ?? 0) ? false : undefined;
+/** Whether an interrupted import has been undone, at least in part. Undefined if the API does not show it. */
+export async function isUndone(
+  api: Api,
+  { changeSet: id, newest }: Position,
+  signal: AbortSignal,
+): Promise<boolean | undefined> {
+  if (id === undefined) return false;
+  const response = await ask(api, '/v1/change-sets', signal, withoutChangeSets);
+  if (response === undefined) return (await isCurrent(api, newest, signal)) ? false : undefined;
+  if (!response.ok) return false;
   const { items, isComplete } = (await response.json()) as components['schemas']['ChangeSets'];
   if (items.some(({ changeSet }) => isUndoOf(changeSet, id))) return true;
   // The list has only the newest, and an undo is newer than its change set.
   return isComplete || items.some(({ changeSet }) => changeSet === id) ? false : undefined;
 }
 
-/** Up to 1.0.0, the API ignores `Change-Set`. */
-export async function hasChangeSets(send: Send): Promise<boolean> {
-  const response = await send('GET', '/v1/manifest?limit=1').catch(() => undefined);
-  return response?.ok === true || response?.status === 403;
+/** An undo begins with the newest write, so the store shows even without the history that there was none. */
+async function isCurrent(api: Api, newest: Position['newest'], signal: AbortSignal): Promise<boolean> {
+  const response = newest && (await ask(api, toPlanPath(newest.objectId), signal, []));
+  return response?.headers.get('etag')?.replaceAll(/\D/g, '') === `${newest?.revision}`;
+}
+
+/** Up to 1.0.0, the API ignores `Change-Set`, and has no manifest. */
+export async function hasChangeSets(api: Api, signal: AbortSignal): Promise<boolean> {
+  return (await ask(api, '/v1/manifest?limit=1', signal, [403])) !== undefined;
 }

@@ -8,7 +8,6 @@ import type { Decision } from '../../src/plan-files/decision.ts';
 import { PlanFile } from '../../src/plan-files/json/plan-file.ts';
 import { program } from '../../src/terminal/program.ts';
 import { userPath } from '../user-path.ts';
-import { toSend } from './api.ts';
 import type { BenchmarkWriter } from './benchmark-writer.ts';
 import { hasChangeSets, isUndone, nameImport } from './change.ts';
 import type { Declarer } from './declarer.ts';
@@ -61,7 +60,7 @@ async function openTransfer(
   const conversion = table?.conversion;
   const journal = path === undefined ? undefined : openJournal(instance, paths, target, conversion);
   const saved = journal?.position ?? beginning;
-  const wasUndone = saved.changeSet !== undefined && (await isUndone(toSend(api, signal), saved.changeSet));
+  const wasUndone = await isUndone(api, saved, signal);
   if (!wasUndone) change.id = saved.changeSet ?? change.id;
   const changeHeaders = toChangeHeaders(change.id, table?.reason ?? nameImport(paths));
   // After an undo, the lines before the position are no longer stored.
@@ -201,7 +200,7 @@ export async function transfer(
     console.error(
       `To include these plans in a search right away, send the header Change-Token: ${sender.token}.`,
     );
-  if (created + replaced + deleted > 0 && (await hasChangeSets(toSend(api, signal))))
+  if (created + replaced + deleted > 0 && (await hasChangeSets(api, signal)))
     console.error(`To undo this import, run ${program} undo ${options.change.id}.`);
   for (const reason of failures.reasons) console.error(toPrintable(reason));
   if (failed > 0) console.error(`${count(failed, opened.unit)} failed. See ${failures.path}.`);

@@ -1,4 +1,4 @@
-import{r,e,jn}from"./main-bygpqaj4.js";var s=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
+import{r,e,jn}from"./main-1qk5ammg.js";var s=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
 .dropdown {
   position: relative;
 }
