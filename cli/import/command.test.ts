@@ -74,7 +74,8 @@ const api = Bun.serve({
       const lines = stored().map(({ revision, body }) => `{"revision":${revision},"plan":${body}}\n`);
       return new Response(`${lines.join('')}{"token":"1.1","complete":true}\n`);
     }
-    if (pathname === '/v1/change-sets') return Response.json(changeSets);
+    if (pathname === '/v1/change-sets')
+      return Response.json(changeSets, { status: 'items' in changeSets ? 200 : 503 });
     // Like a version without market declarations.
     if (pathname.startsWith('/v1/markets/') || pathname === '/v1/manifest')
       return Response.json({}, { status: 404 });
@@ -554,6 +555,7 @@ test('an interrupted import starts again if the store was emptied', async () => 
 test.each([
   ['was undone', () => ({ items: [{ changeSet: newUndoId(lastChangeSet) }], isComplete: true })],
   ['is too old for the list to show an undo', () => ({ items: [{ changeSet: 'later' }], isComplete: false })],
+  ['lost its newest write while the history is unavailable', () => ({})],
 ])('an interrupted import starts again if it %s', async (_, listChangeSets) => {
   maxLines = 1;
   await run(['1', '2'].map((number) => JSON.stringify(planNumber(number))).join('\n'));
