@@ -53,13 +53,23 @@ export async function startServers() {
     await Promise.all([api.exited, redis.exited]);
   };
   atEnd(stop);
+  // A ready API may still be reconnecting to Redis, and not every client retries.
+  const isAnswering = async () => {
+    const headers = { authorization: `Bearer ${token}` };
+    for (const path of ['/readyz', '/v1/exports', '/v1/changes']) {
+      const response = await fetch(`${api.url}${path}`, { headers });
+      await response.bytes();
+      if (!response.ok) return false;
+    }
+    return true;
+  };
 
   return {
     issuer,
     token,
     /** Changes with each restart. */
     url: () => api.url,
-    untilReady: () => until('the API is ready', 60_000, async () => (await fetch(`${api.url}/readyz`)).ok),
+    untilReady: () => until('the API is ready', 60_000, isAnswering),
     async empty() {
       await stop();
       rmSync(join(folder, 'appendonlydir'), { recursive: true });
