@@ -2019,8 +2019,12 @@ paths:
                 - $ref: '#/components/schemas/Plan'
                 - $ref: '#/components/schemas/PlanAtRevision'
                 - $ref: '#/components/schemas/PlanDeletion'
-            example: |
-              {"objectId":"cedar-bronze","objectType":"plan","_org":"example.com","planType":"EPO","creationDate":"2026-12-01","linkedPlanServices":[],"planCostShares":{"objectId":"cedar-bronze:costs","objectType":"membercostshare","_org":"example.com","deductible":7000,"copay":50}}
+            examples:
+              plans:
+                summary: Two new plans
+                value: |
+                  {"objectId":"cedar-bronze","objectType":"plan","_org":"example.com","planType":"EPO","creationDate":"2026-12-01","linkedPlanServices":[],"planCostShares":{"objectId":"cedar-bronze:costs","objectType":"membercostshare","_org":"example.com","deductible":7000,"copay":50}}
+                  {"objectId":"cedar-gold","objectType":"plan","_org":"example.com","planType":"EPO","creationDate":"2026-12-01","linkedPlanServices":[],"planCostShares":{"objectId":"cedar-gold:costs","objectType":"membercostshare","_org":"example.com","deductible":1000,"copay":20}}
       responses:
         '200':
           description: One result per line.

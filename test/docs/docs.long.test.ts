@@ -1,13 +1,17 @@
 import { afterAll, expect, test } from 'bun:test';
 import { join } from 'node:path';
-import { api, instance } from '../support/planbase.ts';
+import { api, call, instance } from '../support/planbase.ts';
 import { startBrowser } from './browser.ts';
 import { openOperation } from './operation.ts';
 
 const issuer = process.env['AUTH_ISSUER'] ?? '';
 
 const browser = await startBrowser();
-afterAll(() => browser.close());
+const path = '/v1/plans/maple-silver';
+afterAll(async () => {
+  await browser.close();
+  await call('DELETE', path, { headers: { 'if-match': '*' } });
+});
 const page = await browser.context.newPage();
 page.setDefaultTimeout(60_000);
 
@@ -47,10 +51,15 @@ test('signs in at the issuer with PKCE', async () => {
   expect(exchange?.url()).toStartWith(`${issuer}/`);
 });
 
-test('executes an operation with the token', async () => {
-  const operation = await openOperation(page, 'findPlaces');
-  expect((await operation.execute()).status).toBe(200);
-  expect(await operation.block.locator('.live-responses-table').textContent()).toContain('Harris');
+// `test/clients/swagger-ui.long.test.ts` executes all examples.
+test('creates and changes a plan as the introduction says', async () => {
+  const execute = async (operationId: string) => (await openOperation(page, operationId)).execute();
+  expect(await execute('createPlan')).toMatchObject({ status: 201 });
+  expect(await execute('patchPlan')).toMatchObject({ status: 200 });
+  const stored = await call('GET', path, { headers: { 'cache-control': 'no-cache' } });
+  expect(await stored.json()).toMatchObject({
+    linkedPlanServices: [{ planserviceCostShares: { copay: 20 } }],
+  });
 });
 
 test('sends requests only to the API and the issuer, without browser errors', async () => {

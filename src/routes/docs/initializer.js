@@ -56,6 +56,17 @@ const plainLongTexts = () => ({
   },
 });
 
+/** Swagger UI takes NDJSON for JSON, and would quote an example or spread it over several lines. */
+const ndjsonExamples = () => ({
+  afterLoad() {
+    const { getSampleSchema } = this.fn;
+    this.fn.getSampleSchema = (schema, mediaType, options, example) =>
+      mediaType === 'application/x-ndjson' && typeof example === 'string'
+        ? example
+        : getSampleSchema(schema, mediaType, options, example);
+  },
+});
+
 // Wide tables scroll by themselves, so that the page fits a phone.
 const styles = new CSSStyleSheet();
 styles.replaceSync('.swagger-ui .responses-inner { overflow-x: auto }');
@@ -70,7 +81,7 @@ window.SwaggerUIBundle = (options) => {
     url: '/docs/openapi.json',
     oauth2RedirectUrl: new URL('/docs/oauth2-redirect.html', location.href).href,
     presets: [createSwaggerUi.presets.apis],
-    plugins: [contractLinks, issuerParameters, plainLongTexts],
+    plugins: [contractLinks, issuerParameters, plainLongTexts, ndjsonExamples],
     layout: 'BaseLayout',
   });
   // A public client has no secret, but uses PKCE (RFC 7636).

@@ -7153,7 +7153,6 @@ export interface operations {
         };
         requestBody: {
             content: {
-                /** @example {"objectId":"cedar-bronze","objectType":"plan","_org":"example.com","planType":"EPO","creationDate":"2026-12-01","linkedPlanServices":[],"planCostShares":{"objectId":"cedar-bronze:costs","objectType":"membercostshare","_org":"example.com","deductible":7000,"copay":50}} */
                 "application/x-ndjson": string | components["schemas"]["Plan"] | components["schemas"]["PlanAtRevision"] | components["schemas"]["PlanDeletion"];
             };
         };

@@ -2,10 +2,10 @@
 import { afterAll, expect, test } from 'bun:test';
 import type { Locator } from 'playwright-core';
 import { writeExampleMarket, writeExamples, writeSample } from '../../cli/examples.ts';
+import { startBrowser } from '../docs/browser.ts';
+import { type Answer, openOperation } from '../docs/operation.ts';
 import { startPlanbase } from '../support/own-planbase.ts';
 import { authorize, instance, token } from '../support/planbase.ts';
-import { startBrowser } from './browser.ts';
-import { type Answer, openOperation } from './operation.ts';
 
 const planbase = await startPlanbase({ ANTI_ENTROPY_MS: '3600000' });
 const target = { instance, apiUrl: planbase.roles.api.url, token: await token(), print: () => {} };
@@ -97,7 +97,8 @@ test('the examples do what they say', () => {
   const services = readBodies('patchPlan').map(({ linkedPlanServices }) => linkedPlanServices.length);
   expect([services[0], services[1], services.at(-1)]).toEqual([1, 2, 1]);
   expect(readBodies('undoRevision')).toEqual(readBodies('patchPlan').slice(-1));
-  expect(readBodies('importPlans')).toMatchObject([{ outcome: 'created' }]);
+  const imported = Bun.JSONL.parse(answers.get('importPlans')?.[0]?.text ?? '');
+  expect(imported).toMatchObject([{ outcome: 'created' }, { outcome: 'created' }]);
   expect(readBodies('listChangeSets')[0].items).toContainEqual(
     expect.objectContaining({ changeSet: readBodies('createTransaction')[0].changeSet }),
   );
