@@ -48,18 +48,16 @@ async function readType(response: Response): Promise<string> {
 }
 
 test('the examples of the contract change, add and remove a service', async () => {
-  const { paths } = (await (await fetch(`${api}/openapi.json`)).json()) as {
-    paths: Record<string, { patch: { requestBody: { content: Record<string, { examples?: object }> } } }>;
-  };
-  const before = await stored();
-  // The examples refer to the example plan, and all of its ids end with the same here.
-  const suffix = before.plan.objectId.slice('12xvxc345ssdsds-508'.length);
-  const { content = {} } = paths['/v1/plans/{objectId}']?.patch.requestBody ?? {};
+  const { paths } = await (await fetch(`${api}/openapi.json`)).json();
+  const plan = paths['/v1/plans'].post.requestBody.content['application/json'].example;
+  const objectId = unique();
+  const withOwnIds = (example) => JSON.parse(JSON.stringify(example).replaceAll(plan.objectId, objectId));
+  expect((await call('POST', '/v1/plans', { body: withOwnIds(plan) })).status).toBe(201);
+  const { content } = paths['/v1/plans/{objectId}'].patch.requestBody;
   const shown: unknown[] = [];
   for (const [type, { examples = {} }] of Object.entries(content)) {
     for (const { value } of Object.values(examples)) {
-      const own = JSON.stringify(value).replaceAll(/("objectId":"[^"]+)"/g, `$1${suffix}"`);
-      const response = await patch(before, type, JSON.parse(own), '*');
+      const response = await patch({ path: `/v1/plans/${objectId}` }, type, withOwnIds(value), '*');
       expect(response.status).toBe(200);
       const { linkedPlanServices } = (await response.json()) as Plan;
       shown.push(
@@ -70,16 +68,11 @@ test('the examples of the contract change, add and remove a service', async () =
       );
     }
   }
-  const [changed, other, added] = [
-    ['Yearly physical', 20],
-    ['well baby', 175],
+  const [changed, added] = [
+    ['Sports physical', 20],
     ['Eye exam', 15],
   ];
-  expect(shown).toEqual([
-    [changed, other],
-    [changed, other, added],
-    [other, added],
-  ]);
+  expect(shown).toEqual([[changed], [changed, added], [changed]]);
 });
 
 describe('a replacement', () => {
