@@ -44,9 +44,11 @@ export function readExamples(contract: Contract, org?: string): Examples {
     return ids.has(value) ? `${org}:${value}` : value;
   };
   const { examples } = contract.paths['/v1/search'].post.requestBody.content['application/json'];
+  // That one finds the plan which the introduction of Swagger UI creates.
+  const { physical: _, ...ofSample } = examples;
   return {
     sample: JSON.parse(JSON.stringify(sample, adapt)),
-    queries: Object.values(examples).map(({ summary, value }) => ({
+    queries: Object.values(ofSample).map(({ summary, value }) => ({
       title: summary,
       clauses: (value.query.bool?.must ?? [value.query]).flatMap(Object.keys).join(' + '),
       text: JSON.stringify(value, adapt, 2),
