@@ -1159,7 +1159,7 @@ paths:
         `/writes/1/revision`.
 
         The plans must belong to one organization, and no `objectId` may appear twice or move between them. Together they
-        can have 2 MiB and 4,000 objects, counting the larger of each plan's stored and new versions. A larger
+        can have 2 MiB and 3,000 objects, counting the larger of each plan's stored and new versions. A larger
         transaction returns 413.
       security:
         - oauth: ['plans:write']

@@ -7,7 +7,7 @@ import type { StatedByClient } from './feed/stream.ts';
 import { type MarketName, toField } from './markets.ts';
 
 /** For the plans of a transaction together, each with its larger version. They bound how long it blocks Redis. */
-export const transactionLimits = { bytes: 2_097_152, objects: 4_000 } as const;
+export const transactionLimits = { bytes: 2_097_152, objects: 3_000 } as const;
 
 export interface TransactionWrite {
   /** `check` writes nothing, and only requires its `base`. */
