@@ -51,7 +51,8 @@ def call(method, path, body=None, headers={}):
             problem, pause = error, max(pause, int(error.headers.get("Retry-After", 0)))
         except (OSError, HTTPException) as error:  # The connection was lost.
             problem = error
-        print(f"{method} {path}: {problem}. Trying again in {pause} s.", file=sys.stderr)
+        # One write, so that the lines of several threads stay apart.
+        sys.stderr.write(f"{method} {path}: {problem}. Trying again in {pause} s.\n")
         time.sleep(pause)
     sys.exit("Planbase is unavailable. Run the program again later.")
 
