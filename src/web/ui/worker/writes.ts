@@ -1,7 +1,7 @@
 /** Applies a review as one change set, in transactions that keep a plan's variants together, and undoes it. */
 import { toShownId } from '../../../plan/id.ts';
 import { describeConflict } from '../../../plan-files/change-sets/describe.ts';
-import { listWrites, type Send, toFailure, type Written } from '../../../plan-files/change-sets/history.ts';
+import { listWrites, type Send, toFailure } from '../../../plan-files/change-sets/history.ts';
 import { newId, toChangeHeaders } from '../../../plan-files/change-sets/names.ts';
 import { Undo, type UndoResult } from '../../../plan-files/change-sets/undo.ts';
 import { type Declaration, settle, toMarketPath } from '../../../plan-files/declarations.ts';
@@ -68,8 +68,6 @@ export class Import {
   readonly #batches: Batch[];
   readonly #refused = new Map<PlanWrites, string>();
   #saved = 0;
-  /** The `Change-Token` of the last transaction. */
-  #token: string | null = null;
   #isUndoing = false;
   /** Undefined until the change set is read. */
   #undo: Undo | undefined;
@@ -108,7 +106,6 @@ export class Import {
     const response = await send('POST', '/v1/transactions', { updatesBenchmark: true, writes }, headers);
     if (response.ok) {
       this.#saved += plans.length;
-      this.#token = response.headers.get('change-token');
       return [];
     }
     const failure = await toFailure(response.clone());
@@ -133,7 +130,7 @@ export class Import {
   async undo(send: Send, { onProgress, signal }: Progress): Promise<void> {
     this.#isUndoing = true;
     if (this.#undo === undefined) {
-      const writes = await this.#listWrites(send);
+      const writes = this.#saved === 0 ? [] : await listWrites(send, { changeSet: this.#changeSet });
       const objectIds = new Set(writes.map(({ objectId }) => objectId));
       this.#written = this.#plans.filter((plan) => plan.objectIds.some((id) => objectIds.has(id)));
       this.#undo = new Undo(send, writes);
@@ -146,14 +143,6 @@ export class Import {
       this.#markets.undo.after,
       conflicts.flatMap(({ objectIds }) => objectIds),
     );
-  }
-
-  async #listWrites(send: Send): Promise<Written[]> {
-    const token = this.#token;
-    if (token === null) return [];
-    // Without the token, a history that lags would list only some of them.
-    const waiting: Send = (method, path) => send(method, path, undefined, { 'change-token': token });
-    return await listWrites(waiting, { changeSet: this.#changeSet });
   }
 
   get result(): Saved {
