@@ -8,12 +8,12 @@ import { readEnd } from '../test/support/command.ts';
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'planbase-called-in-')));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** Writes the command of docs/production.md, for this checkout. */
+/** Writes the command of docs/operate/systemd.md, for this checkout. */
 function writeCommand(more = ''): string {
   const settings = join(folder, 'planbase.env');
   const engines = 'REDIS_URL=redis://127.0.0.1\nELASTICSEARCH_URLS=http://127.0.0.1:9200\n';
   writeFileSync(settings, engines + more);
-  const page = readFileSync(join(root, 'docs', 'production.md'), 'utf8');
+  const page = readFileSync(join(root, 'docs/operate/systemd.md'), 'utf8');
   const script = /^#!\/bin\/sh\n[^`]+/m.exec(page)?.[0] ?? '';
   const command = join(folder, 'planbase');
   const text = script.replaceAll('/etc/planbase.env', settings).replaceAll('/opt/planbase/current', root);

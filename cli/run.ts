@@ -32,7 +32,7 @@ function endWithLauncher(): void {
 
 function describeEnvironment(): string {
   if (isProduction)
-    return 'Environment: the settings in docs/settings.md, and API_URL if the API is on another machine.';
+    return 'Environment: the settings in docs/reference/settings.md, and API_URL if the API is on another machine.';
   const note = `Environment: set REDIS_URL, RABBITMQ_URL, ELASTICSEARCH_URLS, or AUTH_ISSUER to use existing engines instead of
 starting them. PLANBASE_PORT_BASE shifts all ports.`;
   return isCheckout ? `${note} PLANBASE_INSTANCE=test selects the test instance.` : note;

@@ -1,5 +1,5 @@
 # Planbase with Redis and RabbitMQ; Elasticsearch is in es-cluster.yml. To start, run in this folder:
-# ./secrets.sh && docker compose up -d --wait. See ../docs/containers.md.
+# ./secrets.sh && docker compose up -d --wait. See ../docs/operate/compose.md.
 x-hardened: &hardened
   restart: unless-stopped
   read_only: true
@@ -106,7 +106,7 @@ services:
     # Commands also diagnose and restore an installation that does not start.
     depends_on: {}
 
-  # The only published port of the API. Accepts requests that Bun's server rejects: see ../docs/operations.md.
+  # The only published port of the API. Accepts requests that Bun's server rejects: see ../docs/operate/troubleshoot.md.
   proxy:
     <<: *hardened
     image: nginx:${NGINX_VERSION}

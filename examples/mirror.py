@@ -1,6 +1,6 @@
 """Mirrors all plans in plans.db: reads an export once, then applies new changes each time it runs.
 
-docs/api.md explains the settings.
+docs/store/api.md explains the settings.
 """
 import json, os, sqlite3
 from base64 import b64encode

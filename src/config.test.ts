@@ -209,7 +209,7 @@ test('documents every setting once, on an up-to-date page', async () => {
   expect(documented.sort()).toEqual(Object.keys(settings).sort());
   const names = Object.values(settings).map(({ name }) => name);
   expect(names).toEqual([...new Set(names)]);
-  const page = await Bun.file(new URL('../docs/settings.md', import.meta.url)).text();
+  const page = await Bun.file(new URL('../docs/reference/settings.md', import.meta.url)).text();
   expect(page === renderSettings() || 'run bun run generate').toBe(true);
 });
 

@@ -14,7 +14,7 @@ export const sharedFormat = 2;
 export function describeNewer(what: string, format: number): string {
   return (
     `${what} has format ${format}, but this version of Planbase reads formats up to ${storeFormat}. ` +
-    'Start a newer version. docs/upgrade.md lists the formats.'
+    'Start a newer version. docs/operate/upgrade.md lists the formats.'
   );
 }
 

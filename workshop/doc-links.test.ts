@@ -35,10 +35,12 @@ test('every page that a help text, message or comment names exists', () => {
   const sources = listFiles('*.{ts,tsx,mjs,lua,py,yml,yaml,conf,env,json,html}');
   const named = sources.flatMap((file) =>
     Array.from(
-      readFileSync(file, 'utf8').matchAll(/\b((?:docs|model|src\/store)\/[\w-]+\.md)(?:#([\w-]+))?/g),
+      readFileSync(file, 'utf8').matchAll(
+        /\b((?:docs(?:\/[\w-]+)?|model|src\/store)\/[\w-]+\.md)(?:#([\w-]+))?/g,
+      ),
       ([, path = '', anchor]) => ({ file, path, anchor }),
     ),
   );
-  expect(named.map(({ path }) => path)).toContain('docs/settings.md');
+  expect(named.map(({ path }) => path)).toContain('docs/reference/settings.md');
   expect(named.filter(({ path, anchor }) => !exists(path, anchor))).toEqual([]);
 });

@@ -1,4 +1,4 @@
-# See docs/kubernetes.md, and the files in examples/.
+# See docs/operate/kubernetes.md, and the files in examples/.
 image:
   repository: planbase
   # Default: the chart's version. To pin a digest, write VERSION@sha256:….
@@ -7,7 +7,7 @@ image:
   # Names of Secrets.
   pullSecrets: []
 
-# Any variable of docs/settings.md, for every container. $(NAME) in a value stands for an entry of `secrets`.
+# Any variable of docs/reference/settings.md, for every container. $(NAME) in a value stands for an entry of `secrets`.
 # AUTH_ISSUER is required here; REDIS_URL, RABBITMQ_URL and ELASTICSEARCH_URLS here or in `secrets`.
 settings:
   OUTDATED_INDEX: rebuild

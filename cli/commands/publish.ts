@@ -46,7 +46,7 @@ export const publish = defineCommand(
       'page-only': { text: 'Only rewrite the page and its --site configuration.' },
       site: {
         value: 'FILE',
-        text: "JSON file with the page's name, logo, color, contact and views, which later runs keep. See docs/finder.md.",
+        text: "JSON file with the page's name, logo, color, contact and views, which later runs keep. See docs/site/finder.md.",
       },
       org: {
         value: 'ORG',

@@ -60,7 +60,7 @@ export async function runUp(values: Values<typeof options>, env: Environment): P
   if (engines !== wanted) throw new ExplainedError(`--engines must be one of ${engineKinds.join(', ')}.`);
   if (engines !== 'packages' && instance.hasReplicas)
     throw new ExplainedError(
-      'Redis replicas require --engines packages. For containers, see docs/containers.md.',
+      'Redis replicas require --engines packages. For containers, see docs/operate/compose.md.',
     );
   const begin = performance.now();
   const print: Print = (text) => console.log(`${seconds(performance.now() - begin).padStart(8)}  ${text}`);

@@ -5,7 +5,7 @@
  *   GET /plans/ID                              one plan, from a copy that works while Planbase does not
  *   PUT /plans/ID/copays/primary-care          changes what members pay for a service; the body is the amount
  *
- * Anybody on this machine may call it: put your sign-in in front. docs/api.md explains the settings.
+ * Anybody on this machine may call it: put your sign-in in front. docs/store/api.md explains the settings.
  */
 import createClient from 'openapi-fetch';
 // Made by: npx openapi-typescript $PLANBASE_URL/openapi.json -o planbase.ts

@@ -22,7 +22,7 @@ parser.add_argument("path", type=Path, metavar="PATH")
 parser.add_argument("--overwrite", action="store_true", help="also replace and delete plans that someone else changed last")
 parser.add_argument("--max-delete", type=int, default=10, help="the most plans to delete, in case PATH is incomplete (default: 10)")
 options = parser.parse_args()
-names = ("URL", "TOKEN_URL", "TOKEN_REQUEST", "CLIENT_ID", "CLIENT_SECRET")  # docs/api.md explains them.
+names = ("URL", "TOKEN_URL", "TOKEN_REQUEST", "CLIENT_ID", "CLIENT_SECRET")  # docs/store/api.md explains them.
 url, token_url, token_request, client_id, client_secret = (os.environ["PLANBASE_" + name] for name in names)
 access, deletions = {"until": 0}, count(1)
 

@@ -13,7 +13,7 @@ import { listContainers, runCompose, spawnCompose } from './project.ts';
 import { writeComposeSecrets } from './secrets.ts';
 import { readComposeParts } from './status.ts';
 
-/** As in docs/containers.md. */
+/** As in docs/operate/compose.md. */
 const neededGb = 6;
 const pollMs = 500;
 

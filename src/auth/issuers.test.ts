@@ -16,7 +16,7 @@ async function authenticate(settings: Record<string, string>, claims: Members) {
 const both = ['plans:read', 'plans:write'];
 const auth0 = { aud: ['https://planbase.example'], org_id: 'org_1' };
 
-/** Tokens as the pages that docs/sign-in.md names describe them. */
+/** Tokens as the pages that docs/operate/sign-in.md names describe them. */
 const tokens: readonly (readonly [issuer: string, bearer: string, claims: Members, expected: object])[] = [
   [
     'Google',

@@ -15,7 +15,7 @@ export const audit = defineCommand(
   'compare Redis with the search index, document by document',
   {
     purpose:
-      'Compares the search index with Redis, document by document. Writes can continue while it runs. See docs/operations.md.',
+      'Compares the search index with Redis, document by document. Writes can continue while it runs. See docs/operate/troubleshoot.md.',
     options: {
       repair: { text: 'Repair the differences, wait for the repairs to finish, and compare again.' },
       history: { text: 'Also report revisions that are missing from the history.' },

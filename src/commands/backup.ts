@@ -15,7 +15,7 @@ export const backup = defineCommand(
     purpose:
       'Writes a point-in-time backup of the store to a folder: plans, history, market declarations, drug lists, ' +
       'idempotency keys, dead letters, and the change feed. Writes can continue while it runs. If the folder has an earlier ' +
-      'backup, this one replaces it and adds only the new history. See docs/backup.md.',
+      'backup, this one replaces it and adds only the new history. See docs/operate/backup.md.',
     operands: [['DIR', 'The folder. It is created if necessary.']],
     exitCodes:
       '0 success, 1 the folder or the store cannot be used, 2 invalid options, 3 an engine is unreachable, 130 interrupted.',
@@ -44,7 +44,7 @@ export const restore = defineCommand(
   {
     purpose:
       'Restores a backup into an empty store. Do not start any other Planbase process until it finishes. If it is ' +
-      'interrupted, run the same command again to resume. See docs/backup.md.',
+      'interrupted, run the same command again to resume. See docs/operate/backup.md.',
     operands: [['DIR', 'The folder with the backup.']],
     options: {
       check: { text: 'Only check that the backup is undamaged and that this version can restore it.' },

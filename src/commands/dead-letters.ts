@@ -25,7 +25,8 @@ export const deadLetters = defineCommand(
   'dead-letters',
   'list, redrive, or drop messages that could not be processed',
   {
-    purpose: 'Lists, redrives, or drops messages that failed after all retries. See docs/operations.md.',
+    purpose:
+      'Lists, redrives, or drops messages that failed after all retries. See docs/operate/troubleshoot.md.',
     usage: 'list|show ID|redrive ID|redrive --all|drop ID',
     operands: [
       ['list', 'List the dead letters, oldest first.'],

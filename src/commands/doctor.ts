@@ -39,7 +39,7 @@ export const doctor = defineCommand(
     purpose:
       'Checks that Planbase, its engines, and the identity provider are configured for production. It changes ' +
       'nothing. Each finding says what is wrong, what the risk is, and how to fix it. Kernel settings are checked for ' +
-      'engines on this machine. See docs/production.md.',
+      'engines on this machine. See docs/operate/systemd.md.',
     options,
     exitCodes: '0 nothing to do, 1 something needs action, 2 invalid options or settings.',
     examples: ['doctor', 'doctor --json'],

@@ -14,7 +14,7 @@ export const erase = defineCommand(
     purpose:
       'Erases the revisions that match all given options. An existing plan keeps its current revision, so delete a plan ' +
       'first to erase all of it. Run it while the Planbase processes are running, with Elasticsearch credentials that ' +
-      'may delete from the history. See docs/backup.md.',
+      'may delete from the history. See docs/operate/backup.md.',
     options: {
       plan: { value: 'ID', text: 'The revisions of the plan with this objectId.' },
       org: { value: 'ORG', text: 'The revisions of this organization.' },

@@ -15,7 +15,7 @@ export const recover = defineCommand(
       'Finds plans whose newest revision is in the history but not in the store: writes made after the backup that ' +
       'the store was restored from, or all plans if Redis lost its data. With --write, writes them again. Run it ' +
       'while the Planbase processes are running. The history has no market declarations, so the command names the ' +
-      'markets that you need to import again. See docs/backup.md.',
+      'markets that you need to import again. See docs/operate/backup.md.',
     options: {
       write: { text: 'Write the lost revisions. Without it, the command only lists them.' },
     },

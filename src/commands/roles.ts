@@ -40,7 +40,7 @@ export const historyConsumer = defineRole(
 
 /** Roles ignore their arguments, so that a unit or a container that passes one still starts. */
 function defineRole(name: string, summary: string, load: LoadRole): Command {
-  const purpose = `Starts a process to ${summary}. It runs until you stop it. See docs/settings.md.`;
+  const purpose = `Starts a process to ${summary}. It runs until you stop it. See docs/reference/settings.md.`;
   return { name, summary, content: { purpose, examples: [name] }, run: (_, env) => runRole(name, load, env) };
 }
 

@@ -16,7 +16,7 @@ export const units = defineCommand(
     purpose:
       "Writes systemd units for this installation's processes to a folder, usually /etc/systemd/system. Each " +
       'role has a template, so planbase-relay@1 and planbase-relay@2 are two relays. Up to ' +
-      `${maxCopies} copies of a role each get their own port. See docs/production.md.`,
+      `${maxCopies} copies of a role each get their own port. See docs/operate/systemd.md.`,
     operands: [['DIR', 'The folder. Existing units are replaced.']],
     options: {
       settings: {

@@ -68,12 +68,12 @@ export const requestSettings = {
   publicOrg: optional(
     'PUBLIC_ORG',
     organization,
-    'Organization whose current plans are [public](sign-in.md#public-plans)',
+    'Organization whose current plans are [public](../operate/sign-in.md#public-plans)',
   ),
   siteConfig: optional(
     'SITE_CONFIG',
     text,
-    "Path of a file with the plan finder's [name, logo, color, contact and views](finder.md#make-it-your-own)",
+    "Path of a file with the plan finder's [name, logo, color, contact and views](../site/finder.md#make-it-your-own)",
   ),
   frameOrigins: setting(
     'FRAME_ORIGINS',

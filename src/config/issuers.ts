@@ -25,7 +25,7 @@ export const issuers: Field<readonly Issuer[]> = {
       return undefined;
     }
   },
-  allowed: 'a JSON list of issuers, as in [sign-in.md](sign-in.md#provider-properties)',
+  allowed: 'a JSON list of issuers, as in [sign-in.md](../operate/sign-in.md#provider-properties)',
 };
 
 /** Throws if a member is unknown or has the wrong type. */

@@ -1,7 +1,7 @@
 import type { Setting } from './setting.ts';
 import { sections, settings } from './settings.ts';
 
-/** The settings that an installation usually has: those in `compose/` and docs/production.md. */
+/** The settings that an installation usually has: those in `compose/` and docs/operate/systemd.md. */
 const usual = [
   settings.redisUrl,
   settings.redisSentinels,

@@ -42,12 +42,12 @@ export const processSettings = {
   redisUrl: required(
     'REDIS_URL',
     url('redis:', 'rediss:'),
-    'Redis connection URL. It can name a [cluster with one shard](operations.md#managed-redis). With `REDIS_SENTINELS`, it is optional and supplies only the scheme, user, password and database',
+    'Redis connection URL. It can name a [cluster with one shard](../operate/troubleshoot.md#managed-redis). With `REDIS_SENTINELS`, it is optional and supplies only the scheme, user, password and database',
   ),
   redisSentinels: optional(
     'REDIS_SENTINELS',
     sentinels,
-    'Sentinel addresses, for [Redis with replicas](operations.md#redis-with-replicas)',
+    'Sentinel addresses, for [Redis with replicas](../operate/troubleshoot.md#redis-with-replicas)',
   ),
   redisSentinelName: setting(
     'REDIS_SENTINEL_NAME',
@@ -71,7 +71,7 @@ export const processSettings = {
     'NAME_PREFIX',
     namePrefix,
     defaultPrefix,
-    'Prefix for keys, indices and queues, so installations can [share engines](operations.md#installations-that-share-engines)',
+    'Prefix for keys, indices and queues, so installations can [share engines](../operate/troubleshoot.md#installations-that-share-engines)',
   ),
   apiHost: setting('API_HOST', text, '127.0.0.1', 'Listen address for the API and all health ports'),
   apiPort: setting('API_PORT', integer(0, 65_535), 8080, 'API port'),
@@ -101,7 +101,7 @@ export const processSettings = {
   otlpEndpoint: optional(
     'OTEL_EXPORTER_OTLP_ENDPOINT',
     url('http:', 'https:'),
-    'OTLP/HTTP base URL, without `/v1/traces`. Enables [tracing](operations.md#traces)',
+    'OTLP/HTTP base URL, without `/v1/traces`. Enables [tracing](../operate/troubleshoot.md#traces)',
   ),
   traceRatio: setting(
     'OTEL_TRACES_SAMPLER_ARG',
@@ -179,6 +179,6 @@ export const issuerSettings = {
   authRequestParameters: optional(
     'AUTH_REQUEST_PARAMETERS',
     parameters,
-    'Extra parameters for [token requests](sign-in.md)',
+    'Extra parameters for [token requests](../operate/sign-in.md)',
   ),
 };

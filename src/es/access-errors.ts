@@ -29,6 +29,6 @@ export function describeDenial(status: number | undefined, reason: string | unde
   if (status === 401)
     return `Elasticsearch rejected the credentials${quoted}. Check ELASTICSEARCH_API_KEY, or the user and password in ELASTICSEARCH_URLS`;
   if (status === 403)
-    return `Planbase lacks an Elasticsearch privilege${quoted}. Grant the role in docs/production.md#elasticsearch-privileges`;
+    return `Planbase lacks an Elasticsearch privilege${quoted}. Grant the role in docs/operate/systemd.md#elasticsearch-privileges`;
   return undefined;
 }

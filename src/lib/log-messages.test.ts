@@ -31,11 +31,12 @@ function findMessages(text: string): string[] {
   return found;
 }
 
-test('docs/metrics.md explains every warning and error', () => {
+test('docs/reference/metrics.md explains every warning and error', () => {
   const files = [...new Bun.Glob('src/**/*.ts').scanSync('.')].filter((file) => !/test|generated/.test(file));
   const texts = files.map((file) => readFileSync(file, 'utf8')).filter((text) => /logger[[.]/.test(text));
   const logged = new Set(texts.flatMap(findMessages));
-  const section = readFileSync('docs/metrics.md', 'utf8').split('## Warnings and errors\n')[1] ?? '';
+  const section =
+    readFileSync('docs/reference/metrics.md', 'utf8').split('## Warnings and errors\n')[1] ?? '';
   const explained = [...section.matchAll(/^\| (`[^|]+`) \| (\w+) \|/gm)].flatMap(([, texts = '', level]) =>
     Array.from(texts.matchAll(/`([^`]+)`/g), ([, text]) => `${text}: ${level}`),
   );

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 /** Folder of the checkout, or of the installed npm package. */
 export const root = join(import.meta.dir, '..', '..');
 
-/** Whether the settings name all engines and the API, as in docs/production.md, so that there is no instance to run. */
+/** Whether the settings name all engines and the API, as in docs/operate/systemd.md, so that there is no instance to run. */
 export const isProduction = process.env['PLANBASE_INSTANCE'] === 'none';
 
 /** Whether this is a developer's checkout, with `./dev`. */

@@ -7,7 +7,7 @@ import { readdirSync } from 'node:fs';
 import data from '@mdn/browser-compat-data' with { type: 'json' };
 import { parse } from 'acorn';
 
-/** The versions of December 2023, as docs/finder.md names them. */
+/** The versions of December 2023, as docs/site/finder.md names them. */
 const oldest = { chrome: 120, edge: 120, firefox: 121, safari: 17.2, safari_ios: 17.2 };
 
 /** Names that a script may mention although some browser lacks them. */

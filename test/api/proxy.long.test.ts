@@ -138,7 +138,7 @@ test.each([
   expect(JSON.parse(text.slice(text.indexOf('\r\n\r\n')))).toMatchObject({ status });
 });
 
-test('the site in docs/production.md serves the API with TLS', async () => {
+test('the site in docs/operate/systemd.md serves the API with TLS', async () => {
   const site = await startSite(apis[0].url);
   const tls = { rejectUnauthorized: false };
   const plan = planNumber('tls');

@@ -3,7 +3,7 @@ import { TcpProxy } from '../../workshop/chaos/tcp-proxy.ts';
 import { newPlan, startPlanbase, waitMs } from '../support/own-planbase.ts';
 import { authorize, call, elasticsearch, until } from '../support/planbase.ts';
 
-/* Each cell of the table of outages in docs/operations.md. */
+/* Each cell of the table of outages in docs/operate/troubleshoot.md. */
 const planbase = await startPlanbase();
 const urls = {
   REDIS_URL: planbase.redis.url,

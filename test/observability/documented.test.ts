@@ -3,7 +3,7 @@ import { dashboard } from '../../compose/observability/dashboard.ts';
 import { scrape } from '../support/metrics.ts';
 import { instance } from '../support/planbase.ts';
 
-const page = await Bun.file('docs/metrics.md').text();
+const page = await Bun.file('docs/reference/metrics.md').text();
 const sections = page.split(/^## /m).filter((section) => section.startsWith('Metrics of '));
 
 /** Title → the metrics in this section, with their types. */
@@ -40,7 +40,7 @@ test.each([
   ['relay', ['the relay', 'the sweeping relay', pauses], ports.relayHealth],
   ['search-consumer', ['consumers', 'search consumers', pauses], ports.searchConsumer1Health],
   ['history-consumer', ['consumers', pauses], ports.historyConsumerHealth],
-] as const)('docs/metrics.md lists the metrics of %s', async (_role, subjects, port) => {
+] as const)('docs/reference/metrics.md lists the metrics of %s', async (_role, subjects, port) => {
   const expected = ['all processes', ...subjects].flatMap((of) => documented.get(`Metrics of ${of}`) ?? []);
   const { types } = await scrape(`http://127.0.0.1:${port}`);
   expect([...types].sort()).toEqual(expected.map(([name, type]) => [name, type]).sort());

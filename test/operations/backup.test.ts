@@ -183,9 +183,9 @@ test('writes after a backup are recovered from the history', async () => {
   await planbase.expectConsistent();
 });
 
-/** Runs the commands of docs/backup.md that remove a copy, but those for RabbitMQ, whose virtual host is removed. */
+/** Runs the commands of docs/operate/backup.md that remove a copy, but those for RabbitMQ, whose virtual host is removed. */
 async function removeAsDocumented({ scope }: Names): Promise<void> {
-  const page = await readFile('docs/backup.md', 'utf8');
+  const page = await readFile('docs/operate/backup.md', 'utf8');
   const commands = /^redis-cli --scan[^`]*(?=^rabbitmqctl)/m.exec(page)?.[0] ?? '';
   const text = commands.replaceAll('copy', scope).replaceAll('redis-cli', `redis-cli -u ${redis.url}`);
   await $`sh -c ${text}`.env({ ...process.env, ELASTICSEARCH: elasticsearch }).quiet();

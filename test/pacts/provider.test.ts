@@ -62,7 +62,7 @@ test('Planbase fulfills the pacts in the repository, and keeps none of their pla
 }, 180_000);
 
 test('every provider state is documented', () => {
-  const page = readFileSync('docs/pacts.md', 'utf8');
+  const page = readFileSync('docs/store/pacts.md', 'utf8');
   expect([...states.keys(), ...messageStates.keys()].filter((name) => !page.includes(`\`${name}\``))).toEqual(
     [],
   );

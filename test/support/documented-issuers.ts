@@ -1,11 +1,11 @@
 import { type Members, type OwnIssuer, startIssuer } from './issuer.ts';
 
-const page = await Bun.file(new URL('../../docs/sign-in.md', import.meta.url)).text();
+const page = await Bun.file(new URL('../../docs/operate/sign-in.md', import.meta.url)).text();
 
-/** Returns the settings that docs/sign-in.md has for an issuer. */
+/** Returns the settings that docs/operate/sign-in.md has for an issuer. */
 export function documented(name: string): Record<string, string> {
   const [, settings] = new RegExp(`^## ${name}\n.*?\`\`\`sh\n(.*?)\`\`\``, 'ms').exec(page) ?? [];
-  if (settings === undefined) throw new Error(`docs/sign-in.md has no settings for ${name}`);
+  if (settings === undefined) throw new Error(`docs/operate/sign-in.md has no settings for ${name}`);
   const lines = [...settings.matchAll(/^(\w+)='?(.*?)'?$/gm)];
   return Object.fromEntries(lines.map(([, variable = '', value = '']) => [variable, value]));
 }

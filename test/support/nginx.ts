@@ -30,11 +30,11 @@ export async function startNginx(upstreams: readonly [string, string]): Promise<
   return run(folder, text, `http://127.0.0.1:${port}`);
 }
 
-/** Starts nginx like `startNginx`, with the site of docs/production.md and a certificate of its own. */
+/** Starts nginx like `startNginx`, with the site of docs/operate/systemd.md and a certificate of its own. */
 export async function startSite(upstream: string): Promise<string> {
   const port = freePort();
   const folder = makeFolder();
-  const page = await readFile('docs/production.md', 'utf8');
+  const page = await readFile('docs/operate/systemd.md', 'utf8');
   const site = /```nginx\n(.*?)```/s.exec(page)?.[1] ?? '';
   const [key, certificate] = [join(folder, 'key.pem'), join(folder, 'certificate.pem')];
   const request = ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes'];

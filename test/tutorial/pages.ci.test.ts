@@ -52,7 +52,7 @@ const api = { url, token: await fetchToken(instance, env) };
 const readPage = async (path: string) =>
   (await Bun.file(path).text()).replaceAll('http://127.0.0.1:17480', url);
 const readme = await readPage('README.md');
-const plansPage = await readPage('docs/plans.md');
+const plansPage = await readPage('docs/rules/plans.md');
 
 async function expectShownOutput(examples: readonly Example[]): Promise<void> {
   const folder = makeFolder();
@@ -135,7 +135,9 @@ async function readServed({ commands }: Example): Promise<string> {
 // Last, because it ends with `./dev down`.
 test('each command of the tutorial prints what the page shows', async () => {
   const folder = makeFolder();
-  const examples = readExamples((await readPage('docs/tutorial.md')).replaceAll(' my-', ` ${folder}/my-`));
+  const examples = readExamples(
+    (await readPage('docs/store/tutorial.md')).replaceAll(' my-', ` ${folder}/my-`),
+  );
   const serving = examples.find(({ commands }) => commands.includes('--serve'));
   if (serving === undefined) throw new Error('The tutorial serves no site.');
   const at = examples.indexOf(serving);

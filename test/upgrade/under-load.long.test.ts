@@ -8,7 +8,7 @@ import { openStack } from '../support/stack.ts';
 import { isInClone, unpackService } from './unpack-service.ts';
 
 /*
- * Replaces the processes of a released version by those of today, and back, as docs/upgrade.md says,
+ * Replaces the processes of a released version by those of today, and back, as docs/operate/upgrade.md says,
  * while clients write, read and search through one port. The versions have different mappings.
  */
 const waitMs = 120_000;

@@ -20,7 +20,7 @@ export const bench = defineCommand(
   {
     purpose:
       'Measures quotes, imports, searches, and writes. Each benchmark prints a table, and gets its own ' +
-      'engines if it needs any. The exit code does not depend on the results. See docs/performance.md.',
+      'engines if it needs any. The exit code does not depend on the results. See docs/develop/performance.md.',
     usage: '[name…] [--against COMMIT] [--slices N] [--turns N]',
     operands: [
       ['[name…]', 'Benchmarks to run. Default: all.'],

@@ -27,7 +27,7 @@ export const chaos = defineCommand(
   {
     purpose:
       'Writes plans to the test instance while it kills, freezes, restarts and disconnects engines and ' +
-      'processes. Then checks that no acknowledged write was lost. See docs/testing.md.',
+      'processes. Then checks that no acknowledged write was lost. See docs/develop/testing.md.',
     options: {
       seed: {
         value: 'N',

@@ -16,7 +16,7 @@ export const load = defineCommand(
     purpose:
       'Runs a k6 script from load/ against a running instance or another API, with k6 if it is installed, otherwise ' +
       'with the built-in runner. Then checks every acknowledged write, writes a report, and ' +
-      'deletes the plans. See docs/testing.md.',
+      'deletes the plans. See docs/develop/testing.md.',
     operands: [
       ['SCRIPT', 'smoke, steady, spike, soak, search, transactions, freshness, quotes, import, or crud.'],
     ],

@@ -19,7 +19,7 @@ export const pact = defineCommand(
     purpose:
       `Verifies pacts from files, URLs, or a Pact Broker. It works in the organization ${org}, whose plans it ` +
       'deletes. A broker or URL gets PACT_BROKER_TOKEN, or PACT_BROKER_USERNAME and PACT_BROKER_PASSWORD. See ' +
-      'docs/pacts.md for the provider states.',
+      'docs/store/pacts.md for the provider states.',
     operands: [['[PACT…]', 'Pact files, folders of them, or URLs.']],
     options: {
       broker: { value: 'URL', text: 'Verify the pacts that this Pact Broker has for the provider planbase.' },

@@ -33,7 +33,7 @@ export const test = defineCommand(
   {
     purpose:
       'Runs the test suites. Those that need engines use a separate, empty instance, which is removed afterward. ' +
-      'The last line is `N passed, N failed`. See docs/testing.md.',
+      'The last line is `N passed, N failed`. See docs/develop/testing.md.',
     operands: [
       [
         '[suite or file…]',

@@ -1,4 +1,4 @@
-/** The provider states of HTTP interactions. docs/pacts.md describes them. */
+/** The provider states of HTTP interactions. docs/store/pacts.md describes them. */
 import { makePlan, makePlanWithBenefits, makePlanWithRates } from '../../contracts/consumers/plans.ts';
 import type { Answer, Api } from '../../local/api.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';

@@ -20,7 +20,7 @@ kind: RabbitmqCluster
 metadata: { name: broker }
 spec:
   replicas: 1
-  # Otherwise, the operator's version decides. See docs/upgrade.md#engine-versions before you change it.
+  # Otherwise, the operator's version decides. See docs/operate/upgrade.md#engine-versions before you change it.
   image: rabbitmq:4.2-management
   rabbitmq:
     additionalConfig: |

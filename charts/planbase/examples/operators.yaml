@@ -1,4 +1,4 @@
-# Values for the engines of engines.yaml, in the same namespace. docs/kubernetes.md creates the other Secrets.
+# Values for the engines of engines.yaml, in the same namespace. docs/operate/kubernetes.md creates the other Secrets.
 settings:
   REDIS_URL: redis://:$(STORE_PASSWORD)@store:6379
   # Elastic Cloud on Kubernetes names the Service NAME-es-http.

@@ -2,7 +2,7 @@
 {{- $pod := dict "root" . "component" "backup" "resources" .Values.backup.resources "claimName" .Values.backup.claimName }}
 {{ include "planbase.cronJob" (merge (dict "args" (list "backup" "/backup/scheduled") "schedule" .Values.backup.schedule) $pod) }}
 
-{{- /* docs/upgrade.md: back up with the old version, into a directory that the scheduled backup leaves alone. */}}
+{{- /* docs/operate/upgrade.md: back up with the old version, into a directory that the scheduled backup leaves alone. */}}
 {{- $running := "" }}
 {{- with lookup "apps/v1" "Deployment" .Release.Namespace (print (include "planbase.name" .) "-api") }}
   {{- $running = (first .spec.template.spec.containers).image }}

@@ -27,7 +27,7 @@ export async function checkElasticsearch(
   const missing = isSecured ? await listMissingPrivileges(search) : [];
   if (missing.length > 0) {
     const problem = `Planbase lacks these privileges: ${missing.join(', ')}.`;
-    return [{ part, problem, fix: 'Grant the role in docs/production.md#elasticsearch-privileges.' }];
+    return [{ part, problem, fix: 'Grant the role in docs/operate/systemd.md#elasticsearch-privileges.' }];
   }
   const { version } = await search.info();
   if (!isAtLeast(version.number, minVersion)) {

@@ -4,7 +4,7 @@ import { toReason } from '../../lib/error-reason.ts';
 import type { Finding, Note } from './finding.ts';
 
 const part = 'issuer';
-const signIn = "See docs/sign-in.md for this identity provider's settings.";
+const signIn = "See docs/operate/sign-in.md for this identity provider's settings.";
 
 /** Checks that the API can find the keys of an issuer. */
 export async function checkIssuer(issuer: string): Promise<Finding[]> {
