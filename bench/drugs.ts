@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { call } from '../local/api.ts';
+import { openFolder } from '../src/insurance/published/folder.ts';
+import { PublishedMarkets } from '../src/insurance/published/markets.ts';
+import { readFrom } from '../src/insurance/published/read-source.ts';
+import { quoteHousehold } from '../src/insurance/quoting/household.ts';
 import type { Quote, QuoteRequest } from '../src/plan/types.ts';
-import { openFolder } from '../src/published/folder.ts';
-import { PublishedMarkets } from '../src/published/markets.ts';
-import { readFrom } from '../src/published/read-source.ts';
-import { quoteHousehold } from '../src/quoting/household.ts';
 import { table } from '../src/terminal/print.ts';
 import type { Bench, Place } from './bench.ts';
 import { drugsInList, makeSingleList, toRxcui, writeDrugsJson, writeRxTerms } from './drug-files.ts';

@@ -1,5 +1,5 @@
 import { type Api, call } from '../local/api.ts';
-import { assignCodes } from '../src/plan/care/service-codes.ts';
+import { assignCodes } from '../src/insurance/rules/care/service-codes.ts';
 import { toObjectId } from '../src/plan/id.ts';
 import type { Quote } from '../src/plan/types.ts';
 import { table } from '../src/terminal/print.ts';

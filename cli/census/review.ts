@@ -1,10 +1,13 @@
 /** The review of a spreadsheet's columns in the terminal, for `census` and `renewals`. */
 
 import { type Options, UsageError, type Values } from '../../src/commands/command.ts';
-import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { toPrintable } from '../../src/lib/printable.ts';
-import { addSaved, type Correction, ignore, parseSaved } from '../../src/people-files/census/corrections.ts';
-import type { Corrections } from '../../src/people-files/census/open-census.ts';
+import {
+  addSaved,
+  type Correction,
+  ignore,
+  parseSaved,
+} from '../../src/insurance/people-files/census/corrections.ts';
+import type { Corrections } from '../../src/insurance/people-files/census/open-census.ts';
 import {
   describeLayout,
   describeLeftOut,
@@ -13,7 +16,9 @@ import {
   type Review,
   ReviewError,
   type ReviewedColumn,
-} from '../../src/people-files/census/review.ts';
+} from '../../src/insurance/people-files/census/review.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
 import { table } from '../../src/terminal/print.ts';
 import { userPath } from '../user-path.ts';
 

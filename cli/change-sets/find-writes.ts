@@ -1,7 +1,7 @@
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { listWrites, type Send, type Written } from '../../src/insurance/plan-files/change-sets/history.ts';
 import { count } from '../../src/lib/count.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { listWrites, type Send, type Written } from '../../src/plan-files/change-sets/history.ts';
 import { program } from '../../src/terminal/program.ts';
 
 /** Returns the writes of the change set that the user has named, newest first. Throws if that is not exactly one. */

@@ -1,7 +1,5 @@
 import { defineCommand, UsageError, type Values } from '../../src/commands/command.ts';
-import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { toPrintable } from '../../src/lib/printable.ts';
-import { readCensus } from '../../src/people-files/census/read-census.ts';
+import { readCensus } from '../../src/insurance/people-files/census/read-census.ts';
 import {
   describeCensus,
   describeMedicare,
@@ -10,11 +8,13 @@ import {
   listWarnings,
   type Report,
   toReportSheets,
-} from '../../src/people-files/census/report.ts';
-import { type Terms, toGroupRequest } from '../../src/people-files/census/terms.ts';
-import { toMoney } from '../../src/plan/care/cost-sharing.ts';
+} from '../../src/insurance/people-files/census/report.ts';
+import { type Terms, toGroupRequest } from '../../src/insurance/people-files/census/terms.ts';
+import { toMoney } from '../../src/insurance/rules/care/cost-sharing.ts';
+import { readAmount, readDay } from '../../src/insurance/sheets/cells.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
 import type { GroupQuote } from '../../src/plan/types.ts';
-import { readAmount, readDay } from '../../src/sheets/cells.ts';
 import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { openFiles } from '../census/files.ts';
 import { printLines, readWithReview, reviewOptions, shorten } from '../census/review.ts';

@@ -1,8 +1,12 @@
 import { chooseInstance } from '../../local/instance.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
+import { describeCounts } from '../../src/insurance/plan-files/change-sets/describe.ts';
+import {
+  type ChangeSet,
+  listChangeSets,
+  type Written,
+} from '../../src/insurance/plan-files/change-sets/history.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { describeCounts } from '../../src/plan-files/change-sets/describe.ts';
-import { type ChangeSet, listChangeSets, type Written } from '../../src/plan-files/change-sets/history.ts';
 import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { table } from '../../src/terminal/print.ts';
 import { findWrites } from '../change-sets/find-writes.ts';

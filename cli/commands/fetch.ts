@@ -4,7 +4,7 @@ import { chooseInstance } from '../../local/instance.ts';
 import { defaultAccount } from '../../local/issuer/account.ts';
 import { readClaim } from '../../local/token.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
-import { newId } from '../../src/plan-files/change-sets/names.ts';
+import { newId } from '../../src/insurance/plan-files/change-sets/names.ts';
 import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { isProduction } from '../../src/terminal/program.ts';
 import { ApiTarget } from '../drugs/api-target.ts';

@@ -1,7 +1,7 @@
 import { chooseInstance } from '../../local/instance.ts';
 import { defineCommand } from '../../src/commands/command.ts';
+import { newId } from '../../src/insurance/plan-files/change-sets/names.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { newId } from '../../src/plan-files/change-sets/names.ts';
 import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { readingOptions, toPaths, toReading } from '../import/reading.ts';
 import { runImport, waitOption } from '../import/run-import.ts';

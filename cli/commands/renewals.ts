@@ -1,15 +1,15 @@
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
-import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { describeClient, listGroups, needsCall } from '../../src/people-files/book/groups.ts';
-import { readBook } from '../../src/people-files/book/read-book.ts';
-import { type Renewed, renewBook } from '../../src/people-files/book/renew-book.ts';
+import { describeClient, listGroups, needsCall } from '../../src/insurance/people-files/book/groups.ts';
+import { readBook } from '../../src/insurance/people-files/book/read-book.ts';
+import { type Renewed, renewBook } from '../../src/insurance/people-files/book/renew-book.ts';
 import {
   describeRenewals,
   listNotes,
   listProblems,
   listWarnings,
   toRenewalSheets,
-} from '../../src/people-files/book/report.ts';
+} from '../../src/insurance/people-files/book/report.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { Quote } from '../../src/plan/types.ts';
 import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { openFiles } from '../census/files.ts';

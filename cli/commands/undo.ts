@@ -1,16 +1,16 @@
 import { chooseInstance } from '../../local/instance.ts';
 import { defineCommand, exitCodes, UsageError } from '../../src/commands/command.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
-import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { toPrintable } from '../../src/lib/printable.ts';
-import { readUndoEffect } from '../../src/plan-files/change-sets/credits.ts';
+import { readUndoEffect } from '../../src/insurance/plan-files/change-sets/credits.ts';
 import {
   countUndone,
   describeConflict,
   describeUndo,
   listCaveats,
-} from '../../src/plan-files/change-sets/describe.ts';
-import { Undo, type UndoResult } from '../../src/plan-files/change-sets/undo.ts';
+} from '../../src/insurance/plan-files/change-sets/describe.ts';
+import { Undo, type UndoResult } from '../../src/insurance/plan-files/change-sets/undo.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
 import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { program } from '../../src/terminal/program.ts';
 import { findWrites } from '../change-sets/find-writes.ts';

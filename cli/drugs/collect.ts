@@ -2,11 +2,12 @@
  * Turns `drugs.json` files into each insurer's lists. Half a list would say "not covered" for the other half, so an
  * insurer gets lists only if every file that names it was read to the end.
  */
+
+import { getOrAdd } from '../../src/insurance/plan-files/cms/values.ts';
+import { ListBuilder } from '../../src/insurance/rules/drugs/list-builder.ts';
+import type { Chunks } from '../../src/insurance/sheets/decode.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { ListBuilder } from '../../src/plan/drugs/list-builder.ts';
 import type { DrugLists } from '../../src/plan/types.ts';
-import { getOrAdd } from '../../src/plan-files/cms/values.ts';
-import type { Chunks } from '../../src/sheets/decode.ts';
 import type { Insurer } from './insurers.ts';
 import { type DrugRecord, type Row, readRecords } from './records.ts';
 

@@ -1,8 +1,8 @@
 /** Tells drug lists and RxTerms from the other files of an import, by their content. */
 import { basename } from 'node:path';
+import { type Chunks, peek, toUtf8 } from '../../src/insurance/sheets/decode.ts';
+import { openZip } from '../../src/insurance/sheets/zip.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { type Chunks, peek, toUtf8 } from '../../src/sheets/decode.ts';
-import { openZip } from '../../src/sheets/zip.ts';
 import type { ListFile } from './collect.ts';
 import { type DrugOptions, type DrugSource, type DrugTarget, importDrugs } from './import-drugs.ts';
 import { beginningBytes, nameOtherFile } from './other-files.ts';

@@ -2,11 +2,11 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { type Catalog, toCatalog } from '../../src/insurance/rules/drugs/catalog.ts';
+import { findListFaults } from '../../src/insurance/rules/drugs/lists.ts';
 import { count } from '../../src/lib/count.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
-import { type Catalog, toCatalog } from '../../src/plan/drugs/catalog.ts';
-import { findListFaults } from '../../src/plan/drugs/lists.ts';
 import type { DrugLists, DrugNames } from '../../src/plan/types.ts';
 import { exampleDrugNames } from '../examples/drugs.ts';
 import { collectLists, type ListFile } from './collect.ts';

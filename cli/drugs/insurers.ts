@@ -1,10 +1,10 @@
 /** The insurers and medical plans that drug lists can belong to. */
 
-import { parsePlanId } from '../../src/plan/drugs/lists.ts';
+import { getOrAdd } from '../../src/insurance/plan-files/cms/values.ts';
+import { parsePlanId } from '../../src/insurance/rules/drugs/lists.ts';
+import { toPlanId } from '../../src/insurance/rules/renewal/crosswalk.ts';
 import { findKind } from '../../src/plan/kind.ts';
-import { toPlanId } from '../../src/plan/renewal/crosswalk.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { getOrAdd } from '../../src/plan-files/cms/values.ts';
 
 /** An insurer in one state and plan year. */
 export interface InsurerMarket {

@@ -1,17 +1,17 @@
 /** Applies the tests of plausibility to an insurer's new lists, and words what they find. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { count } from '../../src/lib/count.ts';
-import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { groupBy } from '../../src/lib/group-by.ts';
-import type { Catalog } from '../../src/plan/drugs/catalog.ts';
+import type { Catalog } from '../../src/insurance/rules/drugs/catalog.ts';
 import {
   commonGenerics,
   dropDoubtfulTiers,
   findLosses,
   findShortLists,
   type Shortfall,
-} from '../../src/plan/drugs/plausibility.ts';
+} from '../../src/insurance/rules/drugs/plausibility.ts';
+import { count } from '../../src/lib/count.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { groupBy } from '../../src/lib/group-by.ts';
 import type { DrugLists } from '../../src/plan/types.ts';
 import { makeExampleLists } from '../examples/drugs.ts';
 import type { Insurer } from './insurers.ts';

@@ -1,12 +1,13 @@
 /** Reads a release of RxTerms, in which the National Library of Medicine names each drug and links brands to generics. */
+
+import { type DrugName, toMedicine } from '../../src/insurance/rules/drugs/catalog.ts';
+import { salts, toWords } from '../../src/insurance/rules/drugs/label-words.ts';
+import { parseCsv } from '../../src/insurance/sheets/csv.ts';
+import { type Chunks, readText } from '../../src/insurance/sheets/decode.ts';
+import { textOf } from '../../src/insurance/sheets/row.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
-import { type DrugName, toMedicine } from '../../src/plan/drugs/catalog.ts';
-import { salts, toWords } from '../../src/plan/drugs/label-words.ts';
 import type { DrugNames } from '../../src/plan/types.ts';
-import { parseCsv } from '../../src/sheets/csv.ts';
-import { type Chunks, readText } from '../../src/sheets/decode.ts';
-import { textOf } from '../../src/sheets/row.ts';
 import { readRxcui, toLabel } from './records.ts';
 
 export interface NamesFile {

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
+import { checkPlan } from '../../src/insurance/rules/checks/check-plan.ts';
+import { toPlanKey } from '../../src/insurance/rules/checks/variants.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
-import { checkPlan } from '../../src/plan/checks/check-plan.ts';
-import { toPlanKey } from '../../src/plan/checks/variants.ts';
 import { makeExampleMarket } from './market.ts';
 import { isUnchanged } from './recognize.ts';
 

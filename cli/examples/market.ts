@@ -1,10 +1,10 @@
 /** A made-up but complete market in five Texas counties, for two years. The same input always gives the same plans. */
 
-import { ageCurve } from '../../src/plan/checks/age-curve.ts';
-import { makePlan, type PlanDraft } from '../../src/plan/document/make.ts';
+import { ageCurve } from '../../src/insurance/rules/checks/age-curve.ts';
+import { makePlan, type PlanDraft } from '../../src/insurance/rules/document/make.ts';
+import { ageBands } from '../../src/insurance/rules/rating/premium.ts';
 import type { Variant } from '../../src/plan/id.ts';
 import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
-import { ageBands } from '../../src/plan/rating/premium.ts';
 import type { Plan, Premium } from '../../src/plan/types.ts';
 import {
   type Design,

@@ -1,8 +1,9 @@
 /** Copies a user's table of rating areas, so that a folder can be updated on a machine that lacks the file. */
+
+import { recognize } from '../../src/insurance/plan-files/cms/kinds.ts';
+import { visitRows } from '../../src/insurance/plan-files/cms/rows.ts';
+import { openTables } from '../../src/insurance/sheets/table.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { recognize } from '../../src/plan-files/cms/kinds.ts';
-import { visitRows } from '../../src/plan-files/cms/rows.ts';
-import { openTables } from '../../src/sheets/table.ts';
 
 /** The folder is public, so the copy has no other columns. */
 const placeColumns = ['FIPS County Code', 'ZIP prefix', 'ZipCode', 'Rating Area'];

@@ -1,10 +1,10 @@
+import { recognize } from '../../src/insurance/plan-files/cms/kinds.ts';
+import { getOrAdd } from '../../src/insurance/plan-files/cms/values.ts';
+import { readBatches } from '../../src/insurance/sheets/header.ts';
+import { textOf } from '../../src/insurance/sheets/row.ts';
+import { openTables } from '../../src/insurance/sheets/table.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { states as stateNames, toState } from '../../src/plan/states.ts';
-import { recognize } from '../../src/plan-files/cms/kinds.ts';
-import { getOrAdd } from '../../src/plan-files/cms/values.ts';
-import { readBatches } from '../../src/sheets/header.ts';
-import { textOf } from '../../src/sheets/row.ts';
-import { openTables } from '../../src/sheets/table.ts';
 import type { FileSet } from './sources.ts';
 
 /**

@@ -1,15 +1,15 @@
 /** Finds optional tables that cannot be read. They count as missing, so that they do not stop the plans. */
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { requireColumns } from '../../src/insurance/plan-files/cms/choose-files.ts';
+import { findPlanYear } from '../../src/insurance/plan-files/cms/crosswalk.ts';
+import { type CmsFile, type CmsKind, recognize } from '../../src/insurance/plan-files/cms/kinds.ts';
+import { type NamedFile, nameOf } from '../../src/insurance/sheets/decode.ts';
+import { readBatches } from '../../src/insurance/sheets/header.ts';
+import { nameTable } from '../../src/insurance/sheets/row.ts';
+import { openTables } from '../../src/insurance/sheets/table.ts';
+import { openZip } from '../../src/insurance/sheets/zip.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { requireColumns } from '../../src/plan-files/cms/choose-files.ts';
-import { findPlanYear } from '../../src/plan-files/cms/crosswalk.ts';
-import { type CmsFile, type CmsKind, recognize } from '../../src/plan-files/cms/kinds.ts';
-import { type NamedFile, nameOf } from '../../src/sheets/decode.ts';
-import { readBatches } from '../../src/sheets/header.ts';
-import { nameTable } from '../../src/sheets/row.ts';
-import { openTables } from '../../src/sheets/table.ts';
-import { openZip } from '../../src/sheets/zip.ts';
 
 type Kind = CmsKind['name'];
 

@@ -4,13 +4,13 @@
  */
 import { join } from 'node:path';
 import { sayDetail } from '../../src/commands/details.ts';
+import { getOrAdd } from '../../src/insurance/plan-files/cms/values.ts';
+import { findHiosId } from '../../src/insurance/plan-files/comparison/market-change.ts';
+import { isFromCms } from '../../src/insurance/plan-files/imported-plan.ts';
+import type { Folder } from '../../src/insurance/published/folder.ts';
+import { toCsv } from '../../src/insurance/sheets/csv.ts';
 import { findKind } from '../../src/plan/kind.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { getOrAdd } from '../../src/plan-files/cms/values.ts';
-import { findHiosId } from '../../src/plan-files/comparison/market-change.ts';
-import { isFromCms } from '../../src/plan-files/imported-plan.ts';
-import type { Folder } from '../../src/published/folder.ts';
-import { toCsv } from '../../src/sheets/csv.ts';
 import { readPlans } from '../publish/published-plans.ts';
 import type { Missed } from './download-all.ts';
 

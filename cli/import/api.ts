@@ -1,8 +1,8 @@
+import type { Send } from '../../src/insurance/plan-files/change-sets/history.ts';
+import { type MarketName, toMarketPath } from '../../src/insurance/plan-files/declarations.ts';
 import { readReason } from '../../src/lib/describe-problem.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { fetchWithRetries } from '../../src/lib/fetch-with-retries.ts';
-import type { Send } from '../../src/plan-files/change-sets/history.ts';
-import { type MarketName, toMarketPath } from '../../src/plan-files/declarations.ts';
 import { throwUnreachable } from '../../src/terminal/unreachable.ts';
 
 /** An API, and tokens for it. */

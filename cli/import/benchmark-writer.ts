@@ -1,10 +1,14 @@
+import type { Send } from '../../src/insurance/plan-files/change-sets/history.ts';
+import { newId } from '../../src/insurance/plan-files/change-sets/names.ts';
+import type { Decision, StoredPlans } from '../../src/insurance/plan-files/decision.ts';
+import {
+  type Declaration,
+  type MarketName,
+  toMarketPath,
+} from '../../src/insurance/plan-files/declarations.ts';
+import { listMarketMoves } from '../../src/insurance/rules/rating/market-moves.ts';
 import { readReason } from '../../src/lib/describe-problem.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { listMarketMoves } from '../../src/plan/rating/market-moves.ts';
-import type { Send } from '../../src/plan-files/change-sets/history.ts';
-import { newId } from '../../src/plan-files/change-sets/names.ts';
-import type { Decision, StoredPlans } from '../../src/plan-files/decision.ts';
-import { type Declaration, type MarketName, toMarketPath } from '../../src/plan-files/declarations.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import type { Answer } from './sender.ts';
 

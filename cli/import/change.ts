@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
-import { isUndoOf } from '../../src/plan-files/change-sets/names.ts';
-import { toPlanPath } from '../../src/plan-files/revisions.ts';
+import { isUndoOf } from '../../src/insurance/plan-files/change-sets/names.ts';
+import { toPlanPath } from '../../src/insurance/plan-files/revisions.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { type Api, get } from './api.ts';
 import type { Position } from './journal.ts';

@@ -1,9 +1,9 @@
+import { describeDeclaration } from '../../src/insurance/plan-files/declarations.ts';
+import type { Step } from '../../src/insurance/plan-files/steps.ts';
+import { type ChangeLine, describeChanges, writeLine } from '../../src/insurance/rules/document/describe.ts';
 import type { Line } from '../../src/json/lines.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { type ChangeLine, describeChanges, writeLine } from '../../src/plan/document/describe.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { describeDeclaration } from '../../src/plan-files/declarations.ts';
-import type { Step } from '../../src/plan-files/steps.ts';
 import type { ExportedPlans } from './exported-plans.ts';
 import type { PlanChecks } from './plan-checks.ts';
 import { readPlanLine } from './read-plan-line.ts';

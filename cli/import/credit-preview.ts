@@ -1,14 +1,14 @@
-import { toPrintable } from '../../src/lib/printable.ts';
-import { mayMoveBenchmark } from '../../src/plan/checks/credit-effect.ts';
-import type { PlanChange } from '../../src/plan/checks/plan-change.ts';
 import {
   maxComparedPlans,
   readCreditEffect,
   tooManyPlans,
-} from '../../src/plan-files/change-sets/credits.ts';
-import type { Send } from '../../src/plan-files/change-sets/history.ts';
-import { isWritten } from '../../src/plan-files/decision.ts';
-import type { Step } from '../../src/plan-files/steps.ts';
+} from '../../src/insurance/plan-files/change-sets/credits.ts';
+import type { Send } from '../../src/insurance/plan-files/change-sets/history.ts';
+import { isWritten } from '../../src/insurance/plan-files/decision.ts';
+import type { Step } from '../../src/insurance/plan-files/steps.ts';
+import { mayMoveBenchmark } from '../../src/insurance/rules/checks/credit-effect.ts';
+import type { PlanChange } from '../../src/insurance/rules/checks/plan-change.ts';
+import { toPrintable } from '../../src/lib/printable.ts';
 
 /** Passes the steps of a dry run on, and then prints what they would do to the tax credits of declared markets. */
 export async function* previewCredits(steps: AsyncIterable<Step>, send: Send): AsyncGenerator<Step> {

@@ -1,12 +1,12 @@
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
-import { readReason } from '../../src/lib/describe-problem.ts';
-import { ExplainedError } from '../../src/lib/explained-error.ts';
 import {
   type Declaration,
   describeDeclaration,
   settle,
   toMarketPath,
-} from '../../src/plan-files/declarations.ts';
+} from '../../src/insurance/plan-files/declarations.ts';
+import { readReason } from '../../src/lib/describe-problem.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type Api, send } from './api.ts';
 
 /** Sends the market declarations of an import. */

@@ -1,9 +1,9 @@
+import type { StoredPlans } from '../../src/insurance/plan-files/decision.ts';
+import { type MarketName, toMarketPath } from '../../src/insurance/plan-files/declarations.ts';
+import { isFromCms } from '../../src/insurance/plan-files/imported-plan.ts';
+import type { StoredPlan } from '../../src/insurance/plan-files/layout.ts';
+import { Revisions } from '../../src/insurance/plan-files/revisions.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import type { StoredPlans } from '../../src/plan-files/decision.ts';
-import { type MarketName, toMarketPath } from '../../src/plan-files/declarations.ts';
-import { isFromCms } from '../../src/plan-files/imported-plan.ts';
-import type { StoredPlan } from '../../src/plan-files/layout.ts';
-import { Revisions } from '../../src/plan-files/revisions.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { type Api, DeniedError, get, isDenied, requestMarket, send, toRefusal } from './api.ts';
 import { toCanonicalText } from './plan-text.ts';

@@ -1,12 +1,12 @@
 import { appendFileSync, rmSync } from 'node:fs';
+import { toLabel } from '../../src/insurance/plan-files/decision.ts';
+import type { Finding } from '../../src/insurance/rules/checks/finding.ts';
 import { count } from '../../src/lib/count.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import type { Finding } from '../../src/plan/checks/finding.ts';
 import { withoutVariant } from '../../src/plan/id.ts';
 import { findKind } from '../../src/plan/kind.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { toLabel } from '../../src/plan-files/decision.ts';
 import { findMaxPrinted } from './max-printed.ts';
 import { placeReport } from './report-path.ts';
 

@@ -1,14 +1,14 @@
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
-import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
-import type { Plan } from '../../src/plan/types.ts';
 import {
   type Declaration,
   Declarations,
   findMarket,
   toWithdrawal,
-} from '../../src/plan-files/declarations.ts';
-import { PlanFile } from '../../src/plan-files/json/plan-file.ts';
+} from '../../src/insurance/plan-files/declarations.ts';
+import { PlanFile } from '../../src/insurance/plan-files/json/plan-file.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
+import type { Plan } from '../../src/plan/types.ts';
 import { unlessAborted } from '../../src/terminal/interrupt.ts';
 import { Declarer } from './declarer.ts';
 import { ExportedPlans } from './exported-plans.ts';

@@ -1,10 +1,10 @@
 import { readClaim } from '../../local/token.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
+import type { Decision, Rules } from '../../src/insurance/plan-files/decision.ts';
+import type { PlanFiles } from '../../src/insurance/plan-files/layouts.ts';
+import { readSteps, type Step, type StepOptions } from '../../src/insurance/plan-files/steps.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import type { Decision, Rules } from '../../src/plan-files/decision.ts';
-import type { PlanFiles } from '../../src/plan-files/layouts.ts';
-import { readSteps, type Step, type StepOptions } from '../../src/plan-files/steps.ts';
 import { unlessAborted } from '../../src/terminal/interrupt.ts';
 import { toSend } from './api.ts';
 import { BenchmarkWriter } from './benchmark-writer.ts';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Instance, makeFolder } from '../../local/instance.ts';
-import { toPlanPath } from '../../src/plan-files/revisions.ts';
+import { toPlanPath } from '../../src/insurance/plan-files/revisions.ts';
 import { type Api, isDenied, send } from './api.ts';
 import { type Answer, readRevision, type Target } from './sender.ts';
 

@@ -3,14 +3,14 @@
  * variants one after another. If they don't, those that wait for the others are kept compressed, up to a limit.
  */
 import { sayDetail } from '../../src/commands/details.ts';
+import { toPlanPath } from '../../src/insurance/plan-files/revisions.ts';
+import type { Step } from '../../src/insurance/plan-files/steps.ts';
+import { checkPlan } from '../../src/insurance/rules/checks/check-plan.ts';
+import { listSiblingIds, listUsualVariants, toPlanKey } from '../../src/insurance/rules/checks/variants.ts';
 import { count } from '../../src/lib/count.ts';
-import { checkPlan } from '../../src/plan/checks/check-plan.ts';
-import { listSiblingIds, listUsualVariants, toPlanKey } from '../../src/plan/checks/variants.ts';
 import type { Variant } from '../../src/plan/id.ts';
 import { findKind } from '../../src/plan/kind.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { toPlanPath } from '../../src/plan-files/revisions.ts';
-import type { Step } from '../../src/plan-files/steps.ts';
 import { userPath } from '../user-path.ts';
 import { type Api, get } from './api.ts';
 import { FindingList } from './finding-list.ts';

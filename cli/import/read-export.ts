@@ -1,10 +1,10 @@
 /** Reads all plans of an API, through short outages and while others write. */
 
+import type { PlanAtRevision } from '../../src/insurance/plan-files/table/plan-table.ts';
 import { canonical } from '../../src/json/canonical.ts';
 import { readLines } from '../../src/json/lines.ts';
 import { delay } from '../../src/lib/delay.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import type { PlanAtRevision } from '../../src/plan-files/table/plan-table.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { type Api, send, toRefusal } from './api.ts';
 

@@ -1,6 +1,6 @@
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
-import type { Decision, Note } from '../../src/plan-files/decision.ts';
-import type { Step } from '../../src/plan-files/steps.ts';
+import type { Decision, Note } from '../../src/insurance/plan-files/decision.ts';
+import type { Step } from '../../src/insurance/plan-files/steps.ts';
 import type { ImportOptions } from './options.ts';
 import { placeReport } from './report-path.ts';
 import { UnreadableCells } from './unreadable-cells.ts';

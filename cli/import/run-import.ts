@@ -1,6 +1,6 @@
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { openFiles } from '../../src/insurance/plan-files/layouts.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { openFiles } from '../../src/plan-files/layouts.ts';
 import { ApiTarget } from '../drugs/api-target.ts';
 import { readWithDrugs } from '../drugs/drug-files.ts';
 import { importJson } from './import-json.ts';

@@ -1,7 +1,7 @@
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { toPlanPath } from '../../src/insurance/plan-files/revisions.ts';
 import { delay } from '../../src/lib/delay.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { toPlanPath } from '../../src/plan-files/revisions.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { type Api, get } from './api.ts';
 import { type Answer, readRevision } from './sender.ts';

@@ -1,11 +1,11 @@
 import { statSync } from 'node:fs';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { toChangeHeaders } from '../../src/insurance/plan-files/change-sets/names.ts';
+import type { Decision } from '../../src/insurance/plan-files/decision.ts';
+import { PlanFile } from '../../src/insurance/plan-files/json/plan-file.ts';
 import { type Line, readLines } from '../../src/json/lines.ts';
 import { count } from '../../src/lib/count.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { toChangeHeaders } from '../../src/plan-files/change-sets/names.ts';
-import type { Decision } from '../../src/plan-files/decision.ts';
-import { PlanFile } from '../../src/plan-files/json/plan-file.ts';
 import { program } from '../../src/terminal/program.ts';
 import { userPath } from '../user-path.ts';
 import type { BenchmarkWriter } from './benchmark-writer.ts';

@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
+import type { UnreadableCell } from '../../src/insurance/sheets/row.ts';
+import { describe } from '../../src/insurance/sheets/unreadable.ts';
 import { count } from '../../src/lib/count.ts';
-import type { UnreadableCell } from '../../src/sheets/row.ts';
-import { describe } from '../../src/sheets/unreadable.ts';
 import { findMaxPrinted } from './max-printed.ts';
 
 const maxShown = findMaxPrinted(10);

@@ -1,15 +1,15 @@
 /** Keeps the plans of a JSON file from passing as the CMS plans of their markets. */
 
-import { parseObjectId } from '../../src/plan/id.ts';
-import type { Plan } from '../../src/plan/types.ts';
-import { stateOfPlan } from '../../src/plan-files/cms/values.ts';
+import { stateOfPlan } from '../../src/insurance/plan-files/cms/values.ts';
 import {
   listQuotingMarkets,
   type MarketName,
   toMarketPath,
   toSourceWithdrawal,
-} from '../../src/plan-files/declarations.ts';
-import { readSources } from '../../src/plan-files/sources.ts';
+} from '../../src/insurance/plan-files/declarations.ts';
+import { readSources } from '../../src/insurance/plan-files/sources.ts';
+import { parseObjectId } from '../../src/plan/id.ts';
+import type { Plan } from '../../src/plan/types.ts';
 import type { Declarer } from './declarer.ts';
 import type { ExportedPlans } from './exported-plans.ts';
 import type { ImportLine } from './sender.ts';

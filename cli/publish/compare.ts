@@ -1,14 +1,14 @@
 /** Compares one state and year with what is published of it. */
 
+import { listChanges } from '../../src/insurance/plan-files/comparison/describe.ts';
+import { fromDeclaration, fromLandscapes } from '../../src/insurance/plan-files/comparison/evidence.ts';
+import { listLosses } from '../../src/insurance/plan-files/comparison/losses.ts';
+import { findHiosId, MarketChange } from '../../src/insurance/plan-files/comparison/market-change.ts';
+import type { Folder } from '../../src/insurance/published/folder.ts';
+import type { FileName, MarketEntry } from '../../src/insurance/published/format.ts';
 import { count } from '../../src/lib/count.ts';
 import { toShownId } from '../../src/plan/id.ts';
 import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
-import { listChanges } from '../../src/plan-files/comparison/describe.ts';
-import { fromDeclaration, fromLandscapes } from '../../src/plan-files/comparison/evidence.ts';
-import { listLosses } from '../../src/plan-files/comparison/losses.ts';
-import { findHiosId, MarketChange } from '../../src/plan-files/comparison/market-change.ts';
-import type { Folder } from '../../src/published/folder.ts';
-import type { FileName, MarketEntry } from '../../src/published/format.ts';
 import { unlessDamaged } from './data-files.ts';
 import type { FileFacts } from './edition.ts';
 import { listGroups, readGroup } from './published-plans.ts';

@@ -1,13 +1,14 @@
 /** The files in `data/` of a published folder. */
-import { Failure } from '../../src/lib/failure.ts';
-import { readData } from '../../src/published/folder.ts';
+
+import { readData } from '../../src/insurance/published/folder.ts';
 import {
   type Contents,
   type FileName,
   isFileName,
   toDataPath,
   toFileName,
-} from '../../src/published/format.ts';
+} from '../../src/insurance/published/format.ts';
+import { Failure } from '../../src/lib/failure.ts';
 import type { Target } from './target.ts';
 
 /** Returns undefined if a file is missing or damaged. */

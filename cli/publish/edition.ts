@@ -1,16 +1,16 @@
 /** What one run of `publish` puts into a folder. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { rxTermsCredit } from '../../src/plan/drugs/catalog.ts';
-import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
-import type { Landscape } from '../../src/plan-files/landscape/landscape.ts';
+import type { Landscape } from '../../src/insurance/plan-files/landscape/landscape.ts';
 import {
   type Contents,
   folderFormat,
   type Manifest,
   type MarketEntry,
   type MarketIndex,
-} from '../../src/published/format.ts';
+} from '../../src/insurance/published/format.ts';
+import { rxTermsCredit } from '../../src/insurance/rules/drugs/catalog.ts';
+import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
 import { Insurers } from '../drugs/insurers.ts';
 import { type DataFiles, unlessDamaged } from './data-files.ts';
 import { DrugFiles } from './drug-files.ts';

@@ -3,16 +3,20 @@
 import { setImmediate } from 'node:timers/promises';
 import { sayDetail } from '../../src/commands/details.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
+import {
+  type Declaration,
+  describeDeclaration,
+  settle,
+} from '../../src/insurance/plan-files/declarations.ts';
+import { PlanFile } from '../../src/insurance/plan-files/json/plan-file.ts';
+import type { Origin } from '../../src/insurance/plan-files/layout.ts';
+import { openFiles, type PlanFiles } from '../../src/insurance/plan-files/layouts.ts';
+import { readSteps } from '../../src/insurance/plan-files/steps.ts';
 import type { Line } from '../../src/json/lines.ts';
 import { count } from '../../src/lib/count.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { type Declaration, describeDeclaration, settle } from '../../src/plan-files/declarations.ts';
-import { PlanFile } from '../../src/plan-files/json/plan-file.ts';
-import type { Origin } from '../../src/plan-files/layout.ts';
-import { openFiles, type PlanFiles } from '../../src/plan-files/layouts.ts';
-import { readSteps } from '../../src/plan-files/steps.ts';
 import { unlessAborted } from '../../src/terminal/interrupt.ts';
 import { Failures } from '../import/failures.ts';
 import { readWholeMarkets } from '../import/import-json.ts';

@@ -1,8 +1,8 @@
-import { listBenchmarkGroups } from '../../src/plan/rating/declaration.ts';
-import { Fingerprints, settleSources } from '../../src/plan/rating/fingerprint.ts';
-import { toPlanCard } from '../../src/plan/rating/rate-card.ts';
+import { getOrAdd } from '../../src/insurance/plan-files/cms/values.ts';
+import { listBenchmarkGroups } from '../../src/insurance/rules/rating/declaration.ts';
+import { Fingerprints, settleSources } from '../../src/insurance/rules/rating/fingerprint.ts';
+import { toPlanCard } from '../../src/insurance/rules/rating/rate-card.ts';
 import type { MarketDeclaration } from '../../src/plan/types.ts';
-import { getOrAdd } from '../../src/plan-files/cms/values.ts';
 import { ApiTarget } from '../drugs/api-target.ts';
 import { type Api, get, requestMarket } from '../import/api.ts';
 import { PlanChecks } from '../import/plan-checks.ts';

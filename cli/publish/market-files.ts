@@ -1,7 +1,5 @@
 /** Writes the files of one state and year. */
-import { stateOfCounty } from '../../src/places/counties.ts';
-import { type DeclaredPlans, listStatewidePlans } from '../../src/plan/rating/declaration.ts';
-import type { Premium } from '../../src/plan/types.ts';
+import { stateOfCounty } from '../../src/insurance/places/counties.ts';
 import {
   type CountyFile,
   type FileName,
@@ -9,9 +7,11 @@ import {
   type MarketEntry,
   type MarketIndex,
   type PlanList,
-} from '../../src/published/format.ts';
-import { pick } from '../../src/published/packed-plans.ts';
-import { type PackedTerms, toSteps } from '../../src/published/packed-terms.ts';
+} from '../../src/insurance/published/format.ts';
+import { pick } from '../../src/insurance/published/packed-plans.ts';
+import { type PackedTerms, toSteps } from '../../src/insurance/published/packed-terms.ts';
+import { type DeclaredPlans, listStatewidePlans } from '../../src/insurance/rules/rating/declaration.ts';
+import type { Premium } from '../../src/plan/types.ts';
 import type { DataFiles } from './data-files.ts';
 import { type KeptPlan, type PlanGroups, Positions, packPlans, toTerms } from './plan-groups.ts';
 

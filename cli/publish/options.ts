@@ -1,6 +1,6 @@
 /** What a run may change in a folder, and the flags that say so. */
 import { UsageError } from '../../src/commands/command.ts';
-import type { Manifest, MarketEntry } from '../../src/published/format.ts';
+import type { Manifest, MarketEntry } from '../../src/insurance/published/format.ts';
 
 export type MarketName = Pick<MarketEntry, 'state' | 'planYear'>;
 

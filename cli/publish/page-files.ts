@@ -2,9 +2,9 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SiteConfig } from '../../src/config/site-config.ts';
+import { toDataPath, toFileName } from '../../src/insurance/published/format.ts';
 import { withPreloads } from '../../src/lib/module-preloads.ts';
 import { pageFolder } from '../../src/lib/page-folder.ts';
-import { toDataPath, toFileName } from '../../src/published/format.ts';
 import { root } from '../../src/terminal/program.ts';
 import type { Target } from './target.ts';
 
@@ -79,7 +79,7 @@ export async function makePage(
   const bundles: Files = built
     ? Object.entries(built).map(([name, text]) => [name, Buffer.from(text)])
     : await readFiles(pageFolder);
-  const counties = await readFile(join(root, 'src/places/generated/counties.json'));
+  const counties = await readFile(join(root, 'src/insurance/places/generated/counties.json'));
   const files: Files = [...bundles, ['counties.json', counties]];
   const scriptsPath = `page/${await toFolderName(files)}`;
   const scripts = Object.fromEntries(files.map(([name, bytes]) => [name, bytes.toString()]));

@@ -1,10 +1,10 @@
 /** Collects plans for publishing. It keeps them as texts, each distinct one once, so that a whole country fits in memory. */
-import { stateOfCounty } from '../../src/places/counties.ts';
-import { listSoldCounties } from '../../src/plan/document/stated-rates.ts';
-import { toQuotedTerms } from '../../src/plan/rating/rate-card.ts';
+import { stateOfCounty } from '../../src/insurance/places/counties.ts';
+import { type PackedPlans, packBenefit } from '../../src/insurance/published/packed-plans.ts';
+import type { PackedTerms } from '../../src/insurance/published/packed-terms.ts';
+import { listSoldCounties } from '../../src/insurance/rules/document/stated-rates.ts';
+import { toQuotedTerms } from '../../src/insurance/rules/rating/rate-card.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { type PackedPlans, packBenefit } from '../../src/published/packed-plans.ts';
-import type { PackedTerms } from '../../src/published/packed-terms.ts';
 
 export interface KeptPlan {
   readonly objectId: string;

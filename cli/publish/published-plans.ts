@@ -1,9 +1,10 @@
 /** Reads the plans of a market in a folder, one file at a time. */
+
+import { isReal } from '../../src/insurance/plan-files/comparison/market-change.ts';
+import type { Folder } from '../../src/insurance/published/folder.ts';
+import type { MarketEntry, PlanList } from '../../src/insurance/published/format.ts';
+import { unpackPlans } from '../../src/insurance/published/packed-plans.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { isReal } from '../../src/plan-files/comparison/market-change.ts';
-import type { Folder } from '../../src/published/folder.ts';
-import type { MarketEntry, PlanList } from '../../src/published/format.ts';
-import { unpackPlans } from '../../src/published/packed-plans.ts';
 import { unlessDamaged } from './data-files.ts';
 
 /** These skip damaged files, so that a damaged market can be replaced, and still be compared by what is left of it. */

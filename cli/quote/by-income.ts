@@ -1,10 +1,10 @@
 /** `quote --by-income`: every income limit of a household, as a table. */
 
+import { toDollars, toMoney } from '../../src/insurance/rules/care/cost-sharing.ts';
+import { programNames } from '../../src/insurance/rules/subsidy/program-names.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { toDollars, toMoney } from '../../src/plan/care/cost-sharing.ts';
 import { variantLabels } from '../../src/plan/id.ts';
 import { toMetal } from '../../src/plan/kind.ts';
-import { programNames } from '../../src/plan/subsidy/program-names.ts';
 import type { IncomeRange, PlanByIncome, Quote } from '../../src/plan/types.ts';
 import { width } from './table.ts';
 

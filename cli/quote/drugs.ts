@@ -1,14 +1,15 @@
 /** `quote --drug`: finds drugs by name in this process, and shows how each plan covers them. */
 
 import { UsageError } from '../../src/commands/command.ts';
+import { toDollars } from '../../src/insurance/rules/care/cost-sharing.ts';
+import { toServiceName } from '../../src/insurance/rules/care/service-words.ts';
+import { nameProduct } from '../../src/insurance/rules/drugs/catalog.ts';
+import { isUncoveredSpecialty, listRestrictions, nameDrug } from '../../src/insurance/rules/drugs/notes.ts';
+import { openSearch } from '../../src/insurance/rules/drugs/search.ts';
+import { coverageLabels } from '../../src/insurance/rules/drugs/wording.ts';
+import { readAmount } from '../../src/insurance/sheets/cells.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { toDollars } from '../../src/plan/care/cost-sharing.ts';
-import { toServiceName } from '../../src/plan/care/service-words.ts';
-import { nameProduct } from '../../src/plan/drugs/catalog.ts';
-import { isUncoveredSpecialty, listRestrictions, nameDrug } from '../../src/plan/drugs/notes.ts';
-import { openSearch } from '../../src/plan/drugs/search.ts';
-import { coverageLabels } from '../../src/plan/drugs/wording.ts';
 import type {
   DrugNames,
   Prescription,
@@ -17,7 +18,6 @@ import type {
   QuoteItem,
   QuotePerson,
 } from '../../src/plan/types.ts';
-import { readAmount } from '../../src/sheets/cells.ts';
 import { explainRefusal, type Quoter } from './quoter.ts';
 import { toInteger } from './request.ts';
 

@@ -1,16 +1,20 @@
 /** The first thing that a household should do, and the months that a quote is for, in words for a terminal. */
 
-import { toDollars, toMoney } from '../../src/plan/care/cost-sharing.ts';
-import { nameMonths } from '../../src/plan/care/months.ts';
-import type { Calendar } from '../../src/plan/enrollment/calendar.ts';
-import { describeCalendar, toDayName } from '../../src/plan/enrollment/calendar-words.ts';
-import { findOwnExchange } from '../../src/plan/enrollment/exchanges.ts';
-import { fromCents, toCents } from '../../src/plan/money.ts';
-import { findNote } from '../../src/plan/quote/policy.ts';
-import { type AffordableOffer, looksMonthly, type Situation } from '../../src/plan/quote/situation.ts';
-import { isSubsidized } from '../../src/plan/subsidy/applicants.ts';
-import { programNames } from '../../src/plan/subsidy/program-names.ts';
-import { workIncome } from '../../src/plan/subsidy/work-requirement.ts';
+import { toDollars, toMoney } from '../../src/insurance/rules/care/cost-sharing.ts';
+import { nameMonths } from '../../src/insurance/rules/care/months.ts';
+import type { Calendar } from '../../src/insurance/rules/enrollment/calendar.ts';
+import { describeCalendar, toDayName } from '../../src/insurance/rules/enrollment/calendar-words.ts';
+import { findOwnExchange } from '../../src/insurance/rules/enrollment/exchanges.ts';
+import { fromCents, toCents } from '../../src/insurance/rules/money.ts';
+import { findNote } from '../../src/insurance/rules/quote/policy.ts';
+import {
+  type AffordableOffer,
+  looksMonthly,
+  type Situation,
+} from '../../src/insurance/rules/quote/situation.ts';
+import { isSubsidized } from '../../src/insurance/rules/subsidy/applicants.ts';
+import { programNames } from '../../src/insurance/rules/subsidy/program-names.ts';
+import { workIncome } from '../../src/insurance/rules/subsidy/work-requirement.ts';
 import type { Quote, QuoteRequest } from '../../src/plan/types.ts';
 
 const joinWith = (type: 'conjunction' | 'disjunction', words: readonly string[]): string =>

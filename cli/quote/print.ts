@@ -1,15 +1,16 @@
 /** A quote for a terminal. */
+
+import { toDollars, toMoney } from '../../src/insurance/rules/care/cost-sharing.ts';
+import { isDrugNote, lacksSpecialtyDrug, toWholeWorstCase } from '../../src/insurance/rules/drugs/notes.ts';
+import { findQuoteCalendar } from '../../src/insurance/rules/enrollment/quote-calendar.ts';
+import { roundEstimate } from '../../src/insurance/rules/expected/notes.ts';
+import { findSituation, type Situation } from '../../src/insurance/rules/quote/situation.ts';
+import { describeSource, warnIfYearIsOver } from '../../src/insurance/rules/quote/source.ts';
+import type { Conclusion } from '../../src/insurance/rules/renewal/conclusion.ts';
 import { count } from '../../src/lib/count.ts';
 import { findToday } from '../../src/lib/days.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { toDollars, toMoney } from '../../src/plan/care/cost-sharing.ts';
-import { isDrugNote, lacksSpecialtyDrug, toWholeWorstCase } from '../../src/plan/drugs/notes.ts';
-import { findQuoteCalendar } from '../../src/plan/enrollment/quote-calendar.ts';
-import { roundEstimate } from '../../src/plan/expected/notes.ts';
-import { findSituation, type Situation } from '../../src/plan/quote/situation.ts';
-import { describeSource, warnIfYearIsOver } from '../../src/plan/quote/source.ts';
-import type { Conclusion } from '../../src/plan/renewal/conclusion.ts';
 import type { Alternative, Note, Quote, QuoteItem, QuoteRequest } from '../../src/plan/types.ts';
 import { describeByIncome } from './by-income.ts';
 import { describeDrugs } from './drugs.ts';

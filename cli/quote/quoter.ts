@@ -3,12 +3,12 @@
 import { chooseInstance, type Environment } from '../../local/instance.ts';
 import { defaultAccount } from '../../local/issuer/account.ts';
 import { type Options, UsageError } from '../../src/commands/command.ts';
+import { createPublishedApi } from '../../src/insurance/published/fetch.ts';
+import type { ReadFile } from '../../src/insurance/published/folder.ts';
+import { readFrom } from '../../src/insurance/published/read-source.ts';
 import { describeProblem } from '../../src/lib/describe-problem.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { Failure } from '../../src/lib/failure.ts';
-import { createPublishedApi } from '../../src/published/fetch.ts';
-import type { ReadFile } from '../../src/published/folder.ts';
-import { readFrom } from '../../src/published/read-source.ts';
 import { isProduction } from '../../src/terminal/program.ts';
 import { userPath } from '../user-path.ts';
 

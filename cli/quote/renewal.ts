@@ -1,10 +1,14 @@
 /** A renewal for a terminal. */
 
-import { toDollars } from '../../src/plan/care/cost-sharing.ts';
-import type { Calendar } from '../../src/plan/enrollment/calendar.ts';
-import { type Conclusion, conclude, isFromCurrentServer } from '../../src/plan/renewal/conclusion.ts';
-import { describeConclusion } from '../../src/plan/renewal/conclusion-words.ts';
-import type { Option } from '../../src/plan/renewal/option.ts';
+import { toDollars } from '../../src/insurance/rules/care/cost-sharing.ts';
+import type { Calendar } from '../../src/insurance/rules/enrollment/calendar.ts';
+import {
+  type Conclusion,
+  conclude,
+  isFromCurrentServer,
+} from '../../src/insurance/rules/renewal/conclusion.ts';
+import { describeConclusion } from '../../src/insurance/rules/renewal/conclusion-words.ts';
+import type { Option } from '../../src/insurance/rules/renewal/option.ts';
 import type { Quote, QuoteRequest } from '../../src/plan/types.ts';
 
 /** Returns undefined without a renewal, or if an earlier version of the server has named no best choice. */

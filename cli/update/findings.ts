@@ -1,8 +1,8 @@
 /** What an update could not do, for a reader who has only its log. */
 
+import { law } from '../../src/insurance/rules/subsidy/law.ts';
 import { hidePasswords } from '../../src/lib/hide-passwords.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { law } from '../../src/plan/subsidy/law.ts';
 import { toKey } from '../publish/edition.ts';
 import { isNamed, type MarketName } from '../publish/options.ts';
 import type { MarketResult } from '../publish/run-publish.ts';

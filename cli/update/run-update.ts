@@ -4,8 +4,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { sayDetail, withHeldDetails } from '../../src/commands/details.ts';
+import { hasOwnExchange } from '../../src/insurance/rules/enrollment/exchanges.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { hasOwnExchange } from '../../src/plan/enrollment/exchanges.ts';
 import { program } from '../../src/terminal/program.ts';
 import { copyAreas } from '../fetch/copy-areas.ts';
 import {

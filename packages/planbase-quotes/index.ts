@@ -1,6 +1,5 @@
-import { copyJson } from '../../src/json/copy.ts';
-import { createGroupQuote, listPositions } from '../../src/published/group-operations.ts';
-import type { PublishedMarkets } from '../../src/published/markets.ts';
+import { createGroupQuote, listPositions } from '../../src/insurance/published/group-operations.ts';
+import type { PublishedMarkets } from '../../src/insurance/published/markets.ts';
 import {
   createQuote,
   findPlaces,
@@ -8,10 +7,11 @@ import {
   getPlan,
   listMarkets,
   toProblem,
-} from '../../src/published/operations.ts';
-import { readFrom } from '../../src/published/read-source.ts';
-import { Reader } from '../../src/published/reader.ts';
-import { searchDrugs } from '../../src/published/search-drugs.ts';
+} from '../../src/insurance/published/operations.ts';
+import { readFrom } from '../../src/insurance/published/read-source.ts';
+import { Reader } from '../../src/insurance/published/reader.ts';
+import { searchDrugs } from '../../src/insurance/published/search-drugs.ts';
+import { copyJson } from '../../src/json/copy.ts';
 import type { components, operations } from '../../src/routes/generated/types.ts';
 
 type Schemas = components['schemas'];

@@ -1,6 +1,6 @@
 /** The households of the gallery: a name, the plans of 2027, the request, and the rest of the setting. */
-import { makeDrugData, statin, thinner } from '../plan/drugs/drugs.fixture.ts';
-import { inVariant, limits, plan, toTestId } from '../plan/renewal/renewal.fixture.ts';
+import { makeDrugData, statin, thinner } from '../insurance/rules/drugs/drugs.fixture.ts';
+import { inVariant, limits, plan, toTestId } from '../insurance/rules/renewal/renewal.fixture.ts';
 
 const issuers = { A: 'Alder', B: 'Birch', C: 'Cedar' };
 const name = (id, level, more) => ({

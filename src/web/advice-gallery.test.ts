@@ -3,11 +3,11 @@
  * list's lines. After a change of the rules, run this file with `--update-snapshots`, and review the difference.
  */
 import { expect, test } from 'bun:test';
-import { toWholeWorstCase } from '../plan/drugs/notes.ts';
-import { findQuoteCalendar } from '../plan/enrollment/quote-calendar.ts';
-import { conclude } from '../plan/renewal/conclusion.ts';
-import { describeConclusion } from '../plan/renewal/conclusion-words.ts';
-import { askRenewal } from '../plan/renewal/renewal.fixture.ts';
+import { toWholeWorstCase } from '../insurance/rules/drugs/notes.ts';
+import { findQuoteCalendar } from '../insurance/rules/enrollment/quote-calendar.ts';
+import { conclude } from '../insurance/rules/renewal/conclusion.ts';
+import { describeConclusion } from '../insurance/rules/renewal/conclusion-words.ts';
+import { askRenewal } from '../insurance/rules/renewal/renewal.fixture.ts';
 import { current, households } from './advice-gallery.fixture.ts';
 import { listCautions } from './broker/book/cautions.ts';
 import { openLetter } from './broker/book/letter.ts';

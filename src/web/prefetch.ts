@@ -1,7 +1,7 @@
 /** The first script of a published page, and a small one. It begins to download the plans that a link will show. */
-import { listStatesByFips } from '../places/counties.ts' with { type: 'macro' };
-import { readFromHost } from '../published/host.ts';
-import { prefetch } from '../published/prefetch.ts';
+import { listStatesByFips } from '../insurance/places/counties.ts' with { type: 'macro' };
+import { readFromHost } from '../insurance/published/host.ts';
+import { prefetch } from '../insurance/published/prefetch.ts';
 
 const link = new URLSearchParams(location.hash.slice(1));
 /** Only the finder surely needs a county's plans, and other views must not tell the host a county. */

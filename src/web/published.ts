@@ -1,7 +1,7 @@
 /** Answers the page's requests from the files next to it. Only a published page loads this. */
 
-import { readAge } from '../published/age.ts';
-import { createPublishedApi } from '../published/fetch.ts';
+import { readAge } from '../insurance/published/age.ts';
+import { createPublishedApi } from '../insurance/published/fetch.ts';
 import { readFile } from './prefetch.ts';
 
 /** Has the event `change`. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { join } from 'node:path';
-import { readStated } from '../../src/plan-files/convert.fixture.ts';
-import { decide } from '../../src/plan-files/decide.ts';
+import { readStated } from '../../src/insurance/plan-files/convert.fixture.ts';
+import { decide } from '../../src/insurance/plan-files/decide.ts';
 import { FilesApi, SinglePlans } from '../../src/web/ui/worker/api.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';

@@ -1,7 +1,7 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import { join } from 'node:path';
-import { writeMarket } from '../../src/plan-files/cms/market.fixture.ts';
-import { toRow, writeLandscape } from '../../src/plan-files/landscape/landscape.fixture.ts';
+import { writeMarket } from '../../src/insurance/plan-files/cms/market.fixture.ts';
+import { toRow, writeLandscape } from '../../src/insurance/plan-files/landscape/landscape.fixture.ts';
 import { FilesApi, SinglePlans } from '../../src/web/ui/worker/api.ts';
 import { makeMarketFiles } from '../fixtures/market-files.ts';
 import { makeFolder } from '../support/at-end.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
-import { describeUndo } from '../../src/plan-files/change-sets/describe.ts';
-import { listWrites } from '../../src/plan-files/change-sets/history.ts';
-import { Undo } from '../../src/plan-files/change-sets/undo.ts';
+import { describeUndo } from '../../src/insurance/plan-files/change-sets/describe.ts';
+import { listWrites } from '../../src/insurance/plan-files/change-sets/history.ts';
+import { Undo } from '../../src/insurance/plan-files/change-sets/undo.ts';
 import { call } from '../support/planbase.ts';
 import { openOrg, put, remove } from '../support/transactions.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'bun:test';
 // The checker in plain JavaScript. The main entry of the package would start a worker or another program.
 import { checkSync } from 'recheck/lib/browser.js';
 import ts from 'typescript';
-import { quantity } from '../../src/plan/drugs/strength.ts';
+import { quantity } from '../../src/insurance/rules/drugs/strength.ts';
 import { expectLinearTime } from '../support/linear-time.ts';
 import { type FoundPattern, findPatterns, findPatternsIn } from './find.ts';
 

@@ -6,9 +6,9 @@ import { zipSync } from 'fflate';
 import { openSite } from '../../cli/publish/site.ts';
 import { runUpdate } from '../../cli/update/run-update.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
-import { writeMarket } from '../../src/plan-files/cms/market.fixture.ts';
-import { toRow } from '../../src/plan-files/landscape/landscape.fixture.ts';
-import { toCsv } from '../../src/sheets/csv.ts';
+import { writeMarket } from '../../src/insurance/plan-files/cms/market.fixture.ts';
+import { toRow } from '../../src/insurance/plan-files/landscape/landscape.fixture.ts';
+import { toCsv } from '../../src/insurance/sheets/csv.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { startCms } from './cms-site.ts';
 

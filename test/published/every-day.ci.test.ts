@@ -4,9 +4,14 @@
  */
 import { afterAll, expect, setDefaultTimeout, setSystemTime, test } from 'bun:test';
 import { describeQuote } from '../../cli/quote/print.ts';
-import { describeClient } from '../../src/people-files/book/groups.ts';
-import { renewBook } from '../../src/people-files/book/renew-book.ts';
-import { makeRenewalMarkets, plan, quoteRenewal, toTestId } from '../../src/plan/renewal/renewal.fixture.ts';
+import { describeClient } from '../../src/insurance/people-files/book/groups.ts';
+import { renewBook } from '../../src/insurance/people-files/book/renew-book.ts';
+import {
+  makeRenewalMarkets,
+  plan,
+  quoteRenewal,
+  toTestId,
+} from '../../src/insurance/rules/renewal/renewal.fixture.ts';
 import { toQuery } from '../../src/web/address/query.ts';
 import { toHouseholdRequest } from '../../src/web/address/request.ts';
 import { toCase } from '../../src/web/broker/book/letter.ts';

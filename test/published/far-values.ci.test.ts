@@ -6,8 +6,8 @@ import { Edition } from '../../cli/publish/edition.ts';
 import { addFiles } from '../../cli/publish/from-files.ts';
 import { openSite } from '../../cli/publish/site.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
-import { ageBands } from '../../src/plan/rating/premium.ts';
-import { toCsv } from '../../src/sheets/csv.ts';
+import { ageBands } from '../../src/insurance/rules/rating/premium.ts';
+import { toCsv } from '../../src/insurance/sheets/csv.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { org, readAll } from './support.ts';
 

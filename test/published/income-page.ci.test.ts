@@ -2,7 +2,7 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import { listDeclarations, makeExampleMarket } from '../../cli/examples/market.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
-import { toDollars } from '../../src/plan/care/cost-sharing.ts';
+import { toDollars } from '../../src/insurance/rules/care/cost-sharing.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { expectGoodView } from '../support/good-view.ts';
 import { openPage } from './open-page.ts';

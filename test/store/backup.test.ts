@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openSearch } from '../../src/es/client.ts';
 import { tree } from '../../src/es/generated/tree.ts';
+import { names as drugNames, makeLists } from '../../src/insurance/rules/drugs/drugs.fixture.ts';
 import {
   type BackupRecord,
   backup,
@@ -16,7 +17,6 @@ import { writeToStore } from '../../src/maintenance/backup/restore.ts';
 import { findUnknown } from '../../src/maintenance/backup/unknown-records.ts';
 import { Names } from '../../src/names.ts';
 import { listNodes } from '../../src/plan/document/tree.ts';
-import { names as drugNames, makeLists } from '../../src/plan/drugs/drugs.fixture.ts';
 import { beginRestore, finishRestore } from '../../src/store/backup.ts';
 import { closeStore, openStore, type Store, untilReady } from '../../src/store/connection.ts';
 import { listDeadLetters } from '../../src/store/dead-letters.ts';

@@ -8,7 +8,7 @@ import { nodeCountVariable, openInstance } from '../../local/instance.ts';
 import { InstanceInUseError } from '../../local/start.ts';
 import { stopInstance } from '../../local/stop.ts';
 import { fetchToken } from '../../local/token.ts';
-import { toMoney } from '../../src/plan/care/cost-sharing.ts';
+import { toMoney } from '../../src/insurance/rules/care/cost-sharing.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { freePort } from '../support/redis.ts';
 import { until } from '../support/until.ts';

@@ -1,8 +1,8 @@
 import { publishExamples } from '../../cli/publish/from-examples.ts';
 import { makePage } from '../../cli/publish/page-files.ts';
 import { defaultAccount } from '../../local/issuer/account.ts';
+import { openFolder } from '../../src/insurance/published/folder.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { openFolder } from '../../src/published/folder.ts';
 import { filesPolicy } from '../../src/routes/docs/page.ts';
 
 /** The page's files by name, or why they could not be built. */

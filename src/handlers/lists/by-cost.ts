@@ -9,7 +9,7 @@ import {
   type PlanPlace,
   type PlanSummary,
 } from '../../es/lists/plans.ts';
-import type { Cost, PricedPlan } from '../../markets/price-county.ts';
+import type { Cost, PricedPlan } from '../../insurance/markets/price-county.ts';
 
 /** Beyond all amounts, so that plans whose cost is unknown come last, by their premiums. */
 const unknownCents = 1e12;

@@ -8,12 +8,18 @@ import {
   findUnmatched,
   type PlanPageBounds,
 } from '../../es/lists/plans.ts';
+import { TooManyPlans } from '../../insurance/markets/find-plans.ts';
+import {
+  type Cost,
+  type Costs,
+  costs,
+  type PricedCounty,
+  priceCounty,
+} from '../../insurance/markets/price-county.ts';
+import { fromCents, toCents } from '../../insurance/rules/money.ts';
+import type { Person } from '../../insurance/rules/rating/household.ts';
+import type { Place } from '../../insurance/rules/rating/premium.ts';
 import { loadSurcharge } from '../../limits/weights.ts';
-import { TooManyPlans } from '../../markets/find-plans.ts';
-import { type Cost, type Costs, costs, type PricedCounty, priceCounty } from '../../markets/price-county.ts';
-import { fromCents, toCents } from '../../plan/money.ts';
-import type { Person } from '../../plan/rating/household.ts';
-import type { Place } from '../../plan/rating/premium.ts';
 import type { Client, Context } from '../context.ts';
 import { findPlansByCost } from './by-cost.ts';
 import { findCorrection } from './meant.ts';

@@ -1,10 +1,15 @@
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { Context } from '../context.ts';
+import { createGroupQuote } from '../insurance/create-group-quote.ts';
+import { createQuote } from '../insurance/create-quote.ts';
+import { getDrugLists, getDrugNames, replaceDrugLists, replaceDrugNames } from '../insurance/drugs.ts';
+import { findPlaces } from '../insurance/find-places.ts';
+import { getFindings } from '../insurance/get-findings.ts';
+import { listPositions } from '../insurance/list-positions.ts';
+import { declareMarket, getMarket } from '../insurance/markets.ts';
 import { pathFaults, treeFaults } from '../plan-document.ts';
 import { changes } from './changes.ts';
-import { createGroupQuote } from './create-group-quote.ts';
 import { createPlan } from './create-plan.ts';
-import { createQuote } from './create-quote.ts';
 import { createTransaction } from './create-transaction.ts';
 import {
   dropDeadLetter,
@@ -14,11 +19,8 @@ import {
   redriveDeadLetters,
 } from './dead-letters.ts';
 import { deletePlan } from './delete-plan.ts';
-import { getDrugLists, getDrugNames, replaceDrugLists, replaceDrugNames } from './drugs.ts';
 import { exportPlans } from './export-plans.ts';
-import { findPlaces } from './find-places.ts';
 import { getDifference } from './get-difference.ts';
-import { getFindings } from './get-findings.ts';
 import { getIndexing } from './get-indexing.ts';
 import { getManifest } from './get-manifest.ts';
 import { getObject } from './get-object.ts';
@@ -27,8 +29,6 @@ import { getPlan } from './get-plan.ts';
 import { getLiveness, getMetrics, getReadiness } from './health.ts';
 import { importPlans } from './import-plans.ts';
 import { listPlans } from './list-plans.ts';
-import { listPositions } from './list-positions.ts';
-import { declareMarket, getMarket } from './markets.ts';
 import { patchPlan } from './patch-plan.ts';
 import { getRebuild, startRebuild } from './rebuilds.ts';
 import { replacePlan } from './replace-plan.ts';

@@ -1,6 +1,6 @@
+import { listNewlyOptional, type MarketMove } from '../../insurance/rules/rating/market-moves.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import { ownerOf } from '../../limits/shared-limit.ts';
-import { listNewlyOptional, type MarketMove } from '../../plan/rating/market-moves.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers, Requests } from '../../routes/generated/handlers.ts';
 import { readDeclaration } from '../../store/markets.ts';

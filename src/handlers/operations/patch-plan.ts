@@ -1,6 +1,6 @@
 import { tree } from '../../es/generated/tree.ts';
+import { dropOutdatedTexts } from '../../insurance/rules/care/outdated-texts.ts';
 import { JsonLimitError, type JsonObject, type Json as JsonValue } from '../../json/value.ts';
-import { dropOutdatedTexts } from '../../plan/care/outdated-texts.ts';
 import { forEachPossibleNode, listIds } from '../../plan/document/tree.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers, Requests } from '../../routes/generated/handlers.ts';

@@ -7,12 +7,12 @@ import { readHead } from '../../store/feed/exports.ts';
 import { readIndexing } from '../../store/reads.ts';
 import { type Context, toCaller } from '../context.ts';
 import { decodeCursor, encodeCursor, toNext } from '../cursor.ts';
+import { chooseOrg } from '../insurance/markets.ts';
 import { acquireSlot } from '../limits.ts';
 import { notFound } from '../problems.ts';
 import { decodeChangeToken, revisionForm } from '../revision-names.ts';
 import { toSummary } from '../revision-summary.ts';
 import { findHistoryScope, findRevision, openHistory } from '../revisions.ts';
-import { chooseOrg } from './markets.ts';
 
 /** `GET` and `HEAD /v1/plans/{objectId}/revisions` */
 export const listRevisions: Handlers<Context>['listRevisions'] = async (request, context) => {

@@ -1,8 +1,8 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { toHousehold } from '../../plan/rating/household.ts';
-import { monthlyPremium, toRates } from '../../plan/rating/premium.ts';
-import { listRatesIn } from '../../plan/rating/rate-card.ts';
+import { toHousehold } from '../../insurance/rules/rating/household.ts';
+import { monthlyPremium, toRates } from '../../insurance/rules/rating/premium.ts';
+import { listRatesIn } from '../../insurance/rules/rating/rate-card.ts';
 import { checkPlan } from '../../routes/generated/validators.js';
 import { mergePartialPlan } from './partial-plan.ts';
 import { UnclearRates } from './patch-rates.ts';

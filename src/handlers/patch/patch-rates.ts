@@ -2,19 +2,20 @@
  * Merges the `premiums` of a partial plan. They are matched like the rows of a rate table. An import can warn, and a patch
  * cannot, so a patch is refused wherever its price would not be quoted, or would reach places that it leaves out.
  */
-import { canonical } from '../../json/canonical.ts';
-import { groupBy } from '../../lib/group-by.ts';
+
 import {
   haveSamePrices,
   matchRates,
   nameEntries,
   type RatedPlan,
   type RateKey,
-} from '../../plan/document/match-rates.ts';
-import { findFirstDay, overlap } from '../../plan/document/rate-periods.ts';
-import { areApart, covers, hasPlaces, listPlaces } from '../../plan/document/rate-places.ts';
-import { listSoldCounties } from '../../plan/document/stated-rates.ts';
-import { isValidOn, toRates } from '../../plan/rating/premium.ts';
+} from '../../insurance/rules/document/match-rates.ts';
+import { findFirstDay, overlap } from '../../insurance/rules/document/rate-periods.ts';
+import { areApart, covers, hasPlaces, listPlaces } from '../../insurance/rules/document/rate-places.ts';
+import { listSoldCounties } from '../../insurance/rules/document/stated-rates.ts';
+import { isValidOn, toRates } from '../../insurance/rules/rating/premium.ts';
+import { canonical } from '../../json/canonical.ts';
+import { groupBy } from '../../lib/group-by.ts';
 import type { Premium } from '../../plan/types.ts';
 import { findHiddenAge, lacksValues, mergeValues } from './rate-values.ts';
 

@@ -1,8 +1,8 @@
 /** Turns the writes of a request into those that Redis checks and commits. */
 import { findPreviousRevisions } from '../../es/history-index.ts';
+import { listMarketMoves, type MarketMove } from '../../insurance/rules/rating/market-moves.ts';
 import { nextTurn } from '../../lib/in-turns.ts';
 import type { Reservation } from '../../limits/shared-limit.ts';
-import { listMarketMoves, type MarketMove } from '../../plan/rating/market-moves.ts';
 import type { Caller } from '../../store/commit.ts';
 import { readHead } from '../../store/feed/exports.ts';
 import { readPlan } from '../../store/reads.ts';

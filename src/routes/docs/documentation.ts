@@ -50,7 +50,7 @@ const files: readonly (readonly [path: string, module: string, mediaType: string
   ['/explore/main.js', `${explorerScripts}main.js`, 'text/javascript'],
   ['/explore/files.js', `${explorerScripts}files.js`, 'text/javascript', filesPolicy],
   ['/explore/style.css', `${explorerScripts}style.css`, 'text/css'],
-  ['/explore/counties.json', '../../places/generated/counties.json', 'application/json'],
+  ['/explore/counties.json', '../../insurance/places/generated/counties.json', 'application/json'],
   ['/docs/initializer.js', './initializer.js', 'text/javascript'],
   ['/docs/swagger-ui-bundle.js', 'swagger-ui-dist/swagger-ui-bundle.js', 'text/javascript'],
   ['/docs/swagger-ui.css', 'swagger-ui-dist/swagger-ui.css', 'text/css'],

@@ -1,6 +1,6 @@
 /** Converts a shopper into a quote request, for both the finder and saved clients. */
 
-import { type Policy, policies } from '../../plan/quote/policy.ts';
+import { type Policy, policies } from '../../insurance/rules/quote/policy.ts';
 import type { QuotePerson } from '../../plan/types.ts';
 import type { Query } from './query.ts';
 import { hasCare, readShopper, type ShopperPerson } from './shopper.ts';

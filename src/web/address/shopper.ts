@@ -1,8 +1,8 @@
 /** Reads and writes the shopper in the page's parameters. `parameters.ts` says which are public. */
 
-import { careYearLabels } from '../../plan/care/care-years.ts';
-import type { Day } from '../../plan/enrollment/days.ts';
-import { fromCents, toCents } from '../../plan/money.ts';
+import { careYearLabels } from '../../insurance/rules/care/care-years.ts';
+import type { Day } from '../../insurance/rules/enrollment/days.ts';
+import { fromCents, toCents } from '../../insurance/rules/money.ts';
 import type { Care, CareYearName, Prescription, QuotePerson, QuoteRequest } from '../../plan/types.ts';
 import type { Name } from './parameters.ts';
 import type { Changes, Query } from './query.ts';

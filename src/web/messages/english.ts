@@ -1,9 +1,9 @@
 /** English needs no catalog: a text of the page is its own ID, and the rules word their results in English. */
-import { toPrice } from '../../plan/care/cost-sharing.ts';
-import { namedServices } from '../../plan/care/service-words.ts';
-import { creditSource, warnIfYearIsOver } from '../../plan/quote/source.ts';
+import { toPrice } from '../../insurance/rules/care/cost-sharing.ts';
+import { namedServices } from '../../insurance/rules/care/service-words.ts';
+import { creditSource, warnIfYearIsOver } from '../../insurance/rules/quote/source.ts';
+import { writeLimit } from '../../insurance/sheets/cells.ts';
 import type { Note, Quote, Renewal, Subsidy } from '../../plan/types.ts';
-import { writeLimit } from '../../sheets/cells.ts';
 
 export type Values = Readonly<Record<string, string | number | undefined>>;
 

@@ -1,12 +1,13 @@
 /** Says the notes and results of the rules from their codes and values. */
-import { type Variant, variantLabels } from '../../plan/id.ts';
+
 import type {
   AssumptionValues,
   InYear,
   PlanNoteValues,
   RenewalNoteValues,
   StepValues,
-} from '../../plan/quote/note-codes.ts';
+} from '../../insurance/rules/quote/note-codes.ts';
+import { type Variant, variantLabels } from '../../plan/id.ts';
 import type { Note, Renewal, Subsidy } from '../../plan/types.ts';
 import type { RuleMessages } from './generated/types.ts';
 import type { Locale } from './locale.ts';

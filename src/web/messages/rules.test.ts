@@ -1,13 +1,13 @@
 /** `en.po` must say what the rules say, or translators would translate something else. */
 import { expect, test } from 'bun:test';
-import { noteEstimate } from '../../plan/expected/notes.ts';
-import { tableServices } from '../../plan/expected/services.ts';
-import { ask, makeMarket, makePlan } from '../../plan/market.fixture.ts';
-import { noteCounty, noteMarket } from '../../plan/quote/place-notes.ts';
-import { listNotes } from '../../plan/quote/quote-item.ts';
-import { listAssumptions } from '../../plan/quote/quote-notes.ts';
-import { noBenchmarkDetails, toSubsidy } from '../../plan/quote/quote-subsidy.ts';
-import { noteFictional } from '../../plan/rating/fictional.ts';
+import { noteEstimate } from '../../insurance/rules/expected/notes.ts';
+import { tableServices } from '../../insurance/rules/expected/services.ts';
+import { ask, makeMarket, makePlan } from '../../insurance/rules/market.fixture.ts';
+import { noteCounty, noteMarket } from '../../insurance/rules/quote/place-notes.ts';
+import { listNotes } from '../../insurance/rules/quote/quote-item.ts';
+import { listAssumptions } from '../../insurance/rules/quote/quote-notes.ts';
+import { noBenchmarkDetails, toSubsidy } from '../../insurance/rules/quote/quote-subsidy.ts';
+import { noteFictional } from '../../insurance/rules/rating/fictional.ts';
 import {
   describeRenewal,
   inYear,
@@ -15,9 +15,9 @@ import {
   noteHousehold,
   noteVariant,
   noteYear,
-} from '../../plan/renewal/renewal-notes.ts';
-import { findAssistance } from '../../plan/subsidy/assistance.ts';
-import { law } from '../../plan/subsidy/law.ts';
+} from '../../insurance/rules/renewal/renewal-notes.ts';
+import { findAssistance } from '../../insurance/rules/subsidy/assistance.ts';
+import { law } from '../../insurance/rules/subsidy/law.ts';
 import { englishPo, fromEnglishPo, spanish } from './catalog.fixture.ts';
 import { readEntries } from './catalog.ts';
 import { english } from './english.ts';

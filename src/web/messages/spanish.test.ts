@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
-import { findNamedServices } from '../../plan/care/service-words.ts';
-import { ask, makeMarket, makePlan } from '../../plan/market.fixture.ts';
-import { describeSource } from '../../plan/quote/source.ts';
+import { findNamedServices } from '../../insurance/rules/care/service-words.ts';
+import { ask, makeMarket, makePlan } from '../../insurance/rules/market.fixture.ts';
+import { describeSource } from '../../insurance/rules/quote/source.ts';
 import { spanish } from './catalog.fixture.ts';
 import { english } from './english.ts';
 

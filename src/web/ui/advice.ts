@@ -1,9 +1,9 @@
 /** The sentences of a renewal's conclusion that the finder and a broker's proposal share. They decide nothing. */
 
-import { toDollars } from '../../plan/care/cost-sharing.ts';
-import { type Calendar, isClosed } from '../../plan/enrollment/calendar.ts';
-import type { Conclusion } from '../../plan/renewal/conclusion.ts';
-import type { Loss, Option } from '../../plan/renewal/option.ts';
+import { toDollars } from '../../insurance/rules/care/cost-sharing.ts';
+import { type Calendar, isClosed } from '../../insurance/rules/enrollment/calendar.ts';
+import type { Conclusion } from '../../insurance/rules/renewal/conclusion.ts';
+import type { Loss, Option } from '../../insurance/rules/renewal/option.ts';
 import { type Text, t } from '../messages/language.ts';
 import { describePeriod } from './period.ts';
 

@@ -1,7 +1,7 @@
 /** The bar that shows what a year costs. All bars on a screen start at $0 and share a scale. */
 
-import { toDollars } from '../../plan/care/cost-sharing.ts';
-import { toYearCosts, type YearCosts } from '../../plan/expected/year-costs.ts';
+import { toDollars } from '../../insurance/rules/care/cost-sharing.ts';
+import { toYearCosts, type YearCosts } from '../../insurance/rules/expected/year-costs.ts';
 import type { QuoteItem } from '../../plan/types.ts';
 import { t } from '../messages/language.ts';
 import { Amounts } from './band.tsx';

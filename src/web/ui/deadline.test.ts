@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'bun:test';
-import { findCalendar } from '../../plan/enrollment/calendar.ts';
+import { findCalendar } from '../../insurance/rules/enrollment/calendar.ts';
 import { spanish } from '../messages/catalog.fixture.ts';
 import { speak } from '../messages/language.ts';
 import { describeDeadline } from './deadline.ts';

@@ -1,9 +1,14 @@
 /** A household's calendar, in words. */
+
+import {
+  type Calendar,
+  type DatedCalendar,
+  isTimeForNextYear,
+} from '../../insurance/rules/enrollment/calendar.ts';
+import type { Chance } from '../../insurance/rules/enrollment/chances.ts';
+import { type Day, toYear } from '../../insurance/rules/enrollment/days.ts';
+import { join } from '../../insurance/rules/sentences.ts';
 import { toMonthAndDay } from '../../lib/days.ts';
-import { type Calendar, type DatedCalendar, isTimeForNextYear } from '../../plan/enrollment/calendar.ts';
-import type { Chance } from '../../plan/enrollment/chances.ts';
-import { type Day, toYear } from '../../plan/enrollment/days.ts';
-import { join } from '../../plan/sentences.ts';
 import { say, t } from '../messages/language.ts';
 import type { Headline } from './band.tsx';
 import { findExchange, type StateAndYear } from './exchange.ts';

@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
-import { type Price, toDollars } from '../../plan/care/cost-sharing.ts';
-import { lacksSpecialtyDrug, toWholeWorstCase } from '../../plan/drugs/notes.ts';
-import { toYearCosts } from '../../plan/expected/year-costs.ts';
+import { type Price, toDollars } from '../../insurance/rules/care/cost-sharing.ts';
+import { lacksSpecialtyDrug, toWholeWorstCase } from '../../insurance/rules/drugs/notes.ts';
+import { toYearCosts } from '../../insurance/rules/expected/year-costs.ts';
+import { splitName } from '../../insurance/rules/plan-name.ts';
 import { toShownId } from '../../plan/id.ts';
-import { splitName } from '../../plan/plan-name.ts';
 import type { QuoteItem } from '../../plan/types.ts';
 import { say, t } from '../messages/language.ts';
 import { describeLevel } from '../messages/levels.ts';

@@ -1,7 +1,7 @@
 /** Who is on which policy, in the words that the finder and a broker's proposal share. */
 
-import { findSplit, listBuyers } from '../../plan/quote/policy.ts';
-import { join } from '../../plan/sentences.ts';
+import { findSplit, listBuyers } from '../../insurance/rules/quote/policy.ts';
+import { join } from '../../insurance/rules/sentences.ts';
 import type { Quote, QuoteRequest } from '../../plan/types.ts';
 import { t, toList } from '../messages/language.ts';
 

@@ -1,7 +1,7 @@
-import type { Service } from '../../plan/care/benefits.ts';
-import { toMoney } from '../../plan/care/cost-sharing.ts';
+import type { Service } from '../../insurance/rules/care/benefits.ts';
+import { toMoney } from '../../insurance/rules/care/cost-sharing.ts';
+import type { Limit } from '../../insurance/sheets/cells.ts';
 import type { QuoteItem } from '../../plan/types.ts';
-import type { Limit } from '../../sheets/cells.ts';
 import { say, t } from '../messages/language.ts';
 
 type Terms = Omit<NonNullable<QuoteItem['services']>[number], 'service'> & Pick<Service, 'ownDeductible'>;

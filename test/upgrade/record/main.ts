@@ -31,7 +31,7 @@ if (recorded.some(({ commit }) => hash.startsWith(commit))) {
 
 const commit = hash.slice(0, 8);
 const { storeFormat } = await import(join(folder, 'src/format.ts'));
-const { folderFormat } = await import(join(folder, 'src/published/format.ts'));
+const { folderFormat } = await import(join(folder, 'src/insurance/published/format.ts'));
 const entry = { commit, format: storeFormat, folderFormat };
 const release = toRelease(entry);
 const root = join(import.meta.dir, '../../..');

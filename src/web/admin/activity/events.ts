@@ -1,6 +1,6 @@
 /** The rows of Activity: change sets, and the writes that belong to none. */
-import type { ChangeSet, Written } from '../../../plan-files/change-sets/history.ts';
-import { isUndoOf } from '../../../plan-files/change-sets/names.ts';
+import type { ChangeSet, Written } from '../../../insurance/plan-files/change-sets/history.ts';
+import { isUndoOf } from '../../../insurance/plan-files/change-sets/names.ts';
 
 export interface Event {
   /** The ID of the change set, or the revision of a single write. */

@@ -1,8 +1,5 @@
 /** The requests of Activity. */
-import { groupBy } from '../../../lib/group-by.ts';
-import type { PlanChange } from '../../../plan/checks/plan-change.ts';
-import { withoutVariant } from '../../../plan/id.ts';
-import type { Plan } from '../../../plan/types.ts';
+
 import {
   ErasedError,
   listChangeSets,
@@ -12,7 +9,11 @@ import {
   readChange,
   type Send,
   type Written,
-} from '../../../plan-files/change-sets/history.ts';
+} from '../../../insurance/plan-files/change-sets/history.ts';
+import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
+import { groupBy } from '../../../lib/group-by.ts';
+import { withoutVariant } from '../../../plan/id.ts';
+import type { Plan } from '../../../plan/types.ts';
 import { describeVariants, type SharedLine } from '../sheet/describe.ts';
 import { type Event, fromChangeSet, fromSingle, mergeEvents, toKey } from './events.ts';
 

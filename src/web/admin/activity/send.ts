@@ -1,6 +1,6 @@
+import type { Send } from '../../../insurance/plan-files/change-sets/history.ts';
 import { ExplainedError } from '../../../lib/explained-error.ts';
 import { fetchWithRetries } from '../../../lib/fetch-with-retries.ts';
-import type { Send } from '../../../plan-files/change-sets/history.ts';
 import { baseUrl } from '../../api.ts';
 import { forgetToken, readToken } from '../../session.ts';
 

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
+import { describeConflict } from '../../../insurance/plan-files/change-sets/describe.ts';
+import type { Conflict } from '../../../insurance/plan-files/change-sets/undo.ts';
 import { count } from '../../../lib/count.ts';
-import { describeConflict } from '../../../plan-files/change-sets/describe.ts';
-import type { Conflict } from '../../../plan-files/change-sets/undo.ts';
 import { Link } from '../../ui/parts.tsx';
 import type { Event } from './events.ts';
 import { type UndoState, useUndo } from './use-undo.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
+import type { Send } from '../../../insurance/plan-files/change-sets/history.ts';
 import { groupBy } from '../../../lib/group-by.ts';
-import type { Send } from '../../../plan-files/change-sets/history.ts';
 import { useLoaded } from '../../api.ts';
 import { Failure, useTitle } from '../../ui/parts.tsx';
 import { ConsolePage } from '../console/page.tsx';

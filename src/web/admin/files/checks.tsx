@@ -1,6 +1,7 @@
 /** The plan sheet's safeguards, for all plans of a file. */
+
+import type { ReviewedPlan } from '../../../insurance/plan-files/review/review-plan.ts';
 import { count } from '../../../lib/count.ts';
-import type { ReviewedPlan } from '../../../plan-files/review/review-plan.ts';
 import { Long } from '../../ui/long.tsx';
 import type { Checked } from '../../ui/worker/check.ts';
 import { CheckAgain } from './check-again.tsx';

@@ -1,5 +1,5 @@
+import type { ReviewedPlan } from '../../../insurance/plan-files/review/review-plan.ts';
 import { count } from '../../../lib/count.ts';
-import type { ReviewedPlan } from '../../../plan-files/review/review-plan.ts';
 import { Long } from '../../ui/long.tsx';
 import { Changed } from '../../ui/parts.tsx';
 import type { Checked } from '../../ui/worker/check.ts';

@@ -1,6 +1,7 @@
 /** What the page concludes about an import, before and after it is applied. */
+
+import type { ReviewedPlan } from '../../../insurance/plan-files/review/review-plan.ts';
 import { count } from '../../../lib/count.ts';
-import type { ReviewedPlan } from '../../../plan-files/review/review-plan.ts';
 import type { Checked } from '../../ui/worker/check.ts';
 import type { FilesState } from './session.ts';
 

@@ -1,6 +1,6 @@
 /** A test write adds a plan without rates, which no quote can find, follows it to the index, and deletes it. */
 
-import { newId } from '../../../plan-files/change-sets/names.ts';
+import { newId } from '../../../insurance/plan-files/change-sets/names.ts';
 import { client, listPlans, take, toReason } from '../../api.ts';
 import { readClaims } from '../../claims.ts';
 import { readToken } from '../../session.ts';

@@ -1,7 +1,7 @@
 /** What a row says about a plan, beyond its stored values. */
-import { fromCents } from '../../../plan/money.ts';
-import { toHousehold } from '../../../plan/rating/household.ts';
-import { coversPartOf, priceHousehold, toRates } from '../../../plan/rating/premium.ts';
+import { fromCents } from '../../../insurance/rules/money.ts';
+import { toHousehold } from '../../../insurance/rules/rating/household.ts';
+import { coversPartOf, priceHousehold, toRates } from '../../../insurance/rules/rating/premium.ts';
 import type { Premium } from '../../../plan/types.ts';
 
 /**

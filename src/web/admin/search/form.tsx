@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { byImportance } from '../../../plan/care/benefits.ts';
-import { findNamedServices } from '../../../plan/care/service-words.ts';
+import { byImportance } from '../../../insurance/rules/care/benefits.ts';
+import { findNamedServices } from '../../../insurance/rules/care/service-words.ts';
 import type { Changes, Query } from '../../address/query.ts';
 import { client, take, toReason, useLoaded } from '../../api.ts';
 import { navigate, toHref } from '../../navigation/location.ts';

@@ -1,5 +1,5 @@
-import { findServices, listServices, type Service } from '../../../plan/care/benefits.ts';
-import { toDollars, toPrice } from '../../../plan/care/cost-sharing.ts';
+import { findServices, listServices, type Service } from '../../../insurance/rules/care/benefits.ts';
+import { toDollars, toPrice } from '../../../insurance/rules/care/cost-sharing.ts';
 import { nameIssuer, splitVariant, toShownId } from '../../../plan/id.ts';
 import { findKind, toMetal } from '../../../plan/kind.ts';
 import type { Plan } from '../../../plan/types.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { namedServices } from '../../../plan/care/service-words.ts';
+import { namedServices } from '../../../insurance/rules/care/service-words.ts';
 import { openSheet, Sheet } from '../../ui/sheet.tsx';
 import type { Editor } from './editor.ts';
 import { Form, TextField } from './form.tsx';

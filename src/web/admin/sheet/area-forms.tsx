@@ -1,9 +1,9 @@
 /** The forms for a new rating area, and for the counties of one. */
 import { useState } from 'preact/hooks';
-import { present } from '../../../plan/document/make.ts';
+import { present } from '../../../insurance/rules/document/make.ts';
+import { readDay } from '../../../insurance/sheets/cells.ts';
 import { toState } from '../../../plan/states.ts';
 import type { Plan } from '../../../plan/types.ts';
-import { readDay } from '../../../sheets/cells.ts';
 import { useLoaded } from '../../api.ts';
 import { Field } from '../../ui/field.tsx';
 import { Loaded } from '../../ui/parts.tsx';

@@ -1,6 +1,7 @@
 /** Groups a plan's variants into the columns of the sheet. */
+
+import { standardVariants } from '../../../insurance/rules/checks/variants.ts';
 import { groupBy } from '../../../lib/group-by.ts';
-import { standardVariants } from '../../../plan/checks/variants.ts';
 import { findVariantInId, variantLabels } from '../../../plan/id.ts';
 import { findKind } from '../../../plan/kind.ts';
 import type { Plan } from '../../../plan/types.ts';

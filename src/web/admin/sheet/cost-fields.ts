@@ -1,11 +1,11 @@
 /** The rows of cost sharing: deductibles, maximums, and services of both kinds. */
-import { byImportance } from '../../../plan/care/benefits.ts';
-import { type Price, parsePrice, toMoney, toPrice } from '../../../plan/care/cost-sharing.ts';
-import { namedServices } from '../../../plan/care/service-words.ts';
-import { present } from '../../../plan/document/make.ts';
+import { byImportance } from '../../../insurance/rules/care/benefits.ts';
+import { type Price, parsePrice, toMoney, toPrice } from '../../../insurance/rules/care/cost-sharing.ts';
+import { namedServices } from '../../../insurance/rules/care/service-words.ts';
+import { present } from '../../../insurance/rules/document/make.ts';
+import { readAmount } from '../../../insurance/sheets/cells.ts';
 import { findCopayAfter, findHighestCopay } from '../../../plan/document/merge.ts';
 import type { Benefit, Plan } from '../../../plan/types.ts';
-import { readAmount } from '../../../sheets/cells.ts';
 import { type Field, type Reading, toParse, uniqueFields, withProperty } from './field.ts';
 
 export interface CostField<Value = unknown> extends Field<Value> {

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
+import { estimateActuarialValue } from '../../../insurance/rules/checks/actuarial-value.ts';
 import { count } from '../../../lib/count.ts';
-import { estimateActuarialValue } from '../../../plan/checks/actuarial-value.ts';
 import { findVariantInId } from '../../../plan/id.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { Breakable } from '../../ui/parts.tsx';

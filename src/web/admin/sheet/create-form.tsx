@@ -1,5 +1,5 @@
+import { readYear } from '../../../insurance/sheets/cells.ts';
 import type { Plan } from '../../../plan/types.ts';
-import { readYear } from '../../../sheets/cells.ts';
 import { navigate, toHref } from '../../navigation/location.ts';
 import { focusContent } from '../../navigation/place.ts';
 import { prepareCreate } from './actions.ts';

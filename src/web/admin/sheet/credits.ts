@@ -1,12 +1,12 @@
 /** Reads the markets that a change affects, to show its effect on tax credits. */
 import { useMemo } from 'preact/hooks';
+import { type MarketReader, readMarkets } from '../../../insurance/plan-files/read-markets.ts';
 import {
   type CreditEffect,
   findCreditEffect,
   listAffectedMarkets,
-} from '../../../plan/checks/credit-effect.ts';
-import type { PlanChange } from '../../../plan/checks/plan-change.ts';
-import { type MarketReader, readMarkets } from '../../../plan-files/read-markets.ts';
+} from '../../../insurance/rules/checks/credit-effect.ts';
+import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
 import { client, toReason, useLoaded } from '../../api.ts';
 import { readPlans, takeIfFound } from './store.ts';
 

@@ -1,15 +1,15 @@
 /** Says what has changed in the variants of a plan, each change once. */
 
-import { groupBy } from '../../../lib/group-by.ts';
-import type { PlanChange } from '../../../plan/checks/plan-change.ts';
-import { type AreaRates, describeScaling } from '../../../plan/document/area-rates.ts';
+import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
+import { type AreaRates, describeScaling } from '../../../insurance/rules/document/area-rates.ts';
 import {
   type ChangeLine,
   describeRevisions,
   findChanges,
   removed,
   writeLine,
-} from '../../../plan/document/describe.ts';
+} from '../../../insurance/rules/document/describe.ts';
+import { groupBy } from '../../../lib/group-by.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { listCostFields } from './cost-fields.ts';
 import { listDetailFields } from './detail-fields.ts';

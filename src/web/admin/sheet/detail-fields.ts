@@ -1,8 +1,8 @@
 /** The rows of "Name and documents". */
-import { toPercent } from '../../../plan/checks/finding.ts';
+import { toPercent } from '../../../insurance/rules/checks/finding.ts';
+import { readAddress, readDay, readShare, readYesNo } from '../../../insurance/sheets/cells.ts';
 import { toState } from '../../../plan/states.ts';
 import type { Plan } from '../../../plan/types.ts';
-import { readAddress, readDay, readShare, readYesNo } from '../../../sheets/cells.ts';
 import { type Field, toParse, withProperty } from './field.ts';
 
 type Parse = Field['parse'];

@@ -1,6 +1,6 @@
 /** Everything that the sheet shows, derived from the stored variants and the draft. */
-import { checkChanges } from '../../../plan/checks/check-changes.ts';
-import { checkPlan } from '../../../plan/checks/check-plan.ts';
+import { checkChanges } from '../../../insurance/rules/checks/check-changes.ts';
+import { checkPlan } from '../../../insurance/rules/checks/check-plan.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { type Column, groupAlike, listColumns } from './columns.ts';
 import { findConflicts } from './conflicts.ts';

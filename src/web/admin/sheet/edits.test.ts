@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import sample from '../../../../test/fixtures/plan.json' with { type: 'json' };
-import { checkPlan } from '../../../plan/checks/check-plan.ts';
+import { checkPlan } from '../../../insurance/rules/checks/check-plan.ts';
 import { listColumns, listVariants } from './columns.ts';
 import { findConflicts, settle } from './conflicts.ts';
 import { toLinkedFields } from './cost-fields.ts';

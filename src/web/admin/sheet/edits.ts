@@ -1,5 +1,5 @@
 /** The user's unsaved edits, and how they merge with changes that others have saved meanwhile. */
-import type { Price } from '../../../plan/care/cost-sharing.ts';
+import type { Price } from '../../../insurance/rules/care/cost-sharing.ts';
 import { findKind } from '../../../plan/kind.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { type Field, isSame, readSlot, type Slot } from './field.ts';

@@ -1,6 +1,7 @@
 /** A field is one value of a plan, as people see and type it: a row of the sheet. */
+
+import { present } from '../../../insurance/rules/document/make.ts';
 import { equal, type Json } from '../../../json/value.ts';
-import { present } from '../../../plan/document/make.ts';
 import type { Plan, Premium } from '../../../plan/types.ts';
 
 export type Reading<Value> = { readonly value: Value | undefined } | { readonly error: string };

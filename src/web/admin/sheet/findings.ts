@@ -1,6 +1,7 @@
 /** Links the findings of the checks to cells, and to suggested fixes. */
+
+import type { EditFinding } from '../../../insurance/rules/checks/finding.ts';
 import { groupBy } from '../../../lib/group-by.ts';
-import type { EditFinding } from '../../../plan/checks/finding.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { toCommonId } from './cost-fields.ts';
 import { type Cell, type Draft, findEditOf, putBack, setCell } from './edits.ts';

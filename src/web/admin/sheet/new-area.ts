@@ -1,11 +1,11 @@
 /** Adds a rating area to a draft. */
 
-import { ageCurve, followsFederalCurve } from '../../../plan/checks/age-curve.ts';
-import { type AreaRates, findBaseRate } from '../../../plan/document/area-rates.ts';
+import { ageCurve, followsFederalCurve } from '../../../insurance/rules/checks/age-curve.ts';
+import { type AreaRates, findBaseRate } from '../../../insurance/rules/document/area-rates.ts';
+import { fromCents, takeShare, toCents } from '../../../insurance/rules/money.ts';
+import { adultAge } from '../../../insurance/rules/rating/household.ts';
+import { ageBands } from '../../../insurance/rules/rating/premium.ts';
 import { findKind } from '../../../plan/kind.ts';
-import { fromCents, takeShare, toCents } from '../../../plan/money.ts';
-import { adultAge } from '../../../plan/rating/household.ts';
-import { ageBands } from '../../../plan/rating/premium.ts';
 import type { Plan, Premium } from '../../../plan/types.ts';
 import { applyEdits, type Draft, setCell } from './edits.ts';
 import { listRateFields, scale, toRateField } from './rate-fields.ts';

@@ -1,6 +1,6 @@
 /** Makes the documents of a new plan: an empty one, or copies of all variants of another. */
 import { tree } from '../../../es/generated/tree.ts';
-import { makePlan, present } from '../../../plan/document/make.ts';
+import { makePlan, present } from '../../../insurance/rules/document/make.ts';
 import type { TreeNode } from '../../../plan/document/tree.ts';
 import { findVariantInId, parseObjectId, splitVariant, toObjectId } from '../../../plan/id.ts';
 import type { Plan } from '../../../plan/types.ts';

@@ -1,5 +1,5 @@
-import { toServiceCode } from '../../../plan/care/service-codes.ts';
-import { namedServices } from '../../../plan/care/service-words.ts';
+import { toServiceCode } from '../../../insurance/rules/care/service-codes.ts';
+import { namedServices } from '../../../insurance/rules/care/service-words.ts';
 import { findKind } from '../../../plan/kind.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { toBenefitField, toLinkedFields } from './cost-fields.ts';

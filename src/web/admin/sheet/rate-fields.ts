@@ -1,10 +1,14 @@
 /** The rows of rates: one for each rating area and period. Typing into a row scales all its rates. */
 
-import { type AreaRates, describeScaling, findBaseRate } from '../../../plan/document/area-rates.ts';
+import {
+  type AreaRates,
+  describeScaling,
+  findBaseRate,
+} from '../../../insurance/rules/document/area-rates.ts';
+import { present } from '../../../insurance/rules/document/make.ts';
+import { listCounties } from '../../../insurance/rules/document/stated-rates.ts';
+import { fromCents, takeShare, toCents } from '../../../insurance/rules/money.ts';
 import { readKey } from '../../../plan/document/difference.ts';
-import { present } from '../../../plan/document/make.ts';
-import { listCounties } from '../../../plan/document/stated-rates.ts';
-import { fromCents, takeShare, toCents } from '../../../plan/money.ts';
 import type { Plan, Premium } from '../../../plan/types.ts';
 import { readDollars } from './cost-fields.ts';
 import { type Field, type Reading, uniqueFields } from './field.ts';

@@ -1,12 +1,17 @@
 /** The single rates of a rating area: one for each age, tobacco age, and family tier. */
 
-import { toMoney } from '../../../plan/care/cost-sharing.ts';
-import { nameTier } from '../../../plan/checks/rate-names.ts';
-import { type AgeList, type AreaRates, findRate, unknownLists } from '../../../plan/document/area-rates.ts';
-import { present } from '../../../plan/document/make.ts';
-import { fromCents, toCents } from '../../../plan/money.ts';
-import { familyTiers } from '../../../plan/rating/household.ts';
-import { ageBands, listBandRates } from '../../../plan/rating/premium.ts';
+import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
+import { nameTier } from '../../../insurance/rules/checks/rate-names.ts';
+import {
+  type AgeList,
+  type AreaRates,
+  findRate,
+  unknownLists,
+} from '../../../insurance/rules/document/area-rates.ts';
+import { present } from '../../../insurance/rules/document/make.ts';
+import { fromCents, toCents } from '../../../insurance/rules/money.ts';
+import { familyTiers } from '../../../insurance/rules/rating/household.ts';
+import { ageBands, listBandRates } from '../../../insurance/rules/rating/premium.ts';
 import { readDollars } from './cost-fields.ts';
 import { type Slot, toParse, withProperty } from './field.ts';
 

@@ -1,7 +1,7 @@
 import { useId, useRef, useState } from 'preact/hooks';
+import { type AreaRates, describeScaling, findRate } from '../../../insurance/rules/document/area-rates.ts';
+import { listCounties } from '../../../insurance/rules/document/stated-rates.ts';
 import { count } from '../../../lib/count.ts';
-import { type AreaRates, describeScaling, findRate } from '../../../plan/document/area-rates.ts';
-import { listCounties } from '../../../plan/document/stated-rates.ts';
 import { findKind } from '../../../plan/kind.ts';
 import type { Plan, Premium } from '../../../plan/types.ts';
 import { toQuery } from '../../address/query.ts';

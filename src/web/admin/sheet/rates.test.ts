@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
-import { checkPlan } from '../../../plan/checks/check-plan.ts';
-import { findRate } from '../../../plan/document/area-rates.ts';
+import { checkPlan } from '../../../insurance/rules/checks/check-plan.ts';
+import { findRate } from '../../../insurance/rules/document/area-rates.ts';
 import { findConflicts, settle } from './conflicts.ts';
 import { evaluate, layOut } from './editor.ts';
 import { emptyDraft, nameCell, putBack, removeRow } from './edits.ts';

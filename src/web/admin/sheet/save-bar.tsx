@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { mayMoveBenchmark } from '../../../insurance/rules/checks/credit-effect.ts';
 import { count } from '../../../lib/count.ts';
 import { groupBy } from '../../../lib/group-by.ts';
-import { mayMoveBenchmark } from '../../../plan/checks/credit-effect.ts';
 import { listVariants } from './columns.ts';
 import { type Conflict, settle } from './conflicts.ts';
 import { confirmCredits, useCreditEffect } from './credits.ts';

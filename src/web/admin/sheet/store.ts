@@ -1,9 +1,9 @@
 /** The sheet's requests. */
 
-import type { PlanChange } from '../../../plan/checks/plan-change.ts';
+import { toChangeHeaders } from '../../../insurance/plan-files/change-sets/names.ts';
+import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
 import { findVariantInId, listVariantIds, parseObjectId, toPriorYearId } from '../../../plan/id.ts';
 import type { Plan } from '../../../plan/types.ts';
-import { toChangeHeaders } from '../../../plan-files/change-sets/names.ts';
 import { client, listPlans, take } from '../../api.ts';
 import { readClaims } from '../../claims.ts';
 import { ProblemError } from '../../problem.ts';

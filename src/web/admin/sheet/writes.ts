@@ -1,6 +1,6 @@
 /** What the sheet's transactions contain, and what their answers mean. */
-import type { PlanChange } from '../../../plan/checks/plan-change.ts';
-import { describeRevisions, writeLine } from '../../../plan/document/describe.ts';
+import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
+import { describeRevisions, writeLine } from '../../../insurance/rules/document/describe.ts';
 import { mergePlans } from '../../../plan/document/merge.ts';
 import type { Plan } from '../../../plan/types.ts';
 import type { components } from '../../../routes/generated/types.ts';

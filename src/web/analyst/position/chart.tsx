@@ -1,6 +1,6 @@
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
 import { count } from '../../../lib/count.ts';
 import { groupBy } from '../../../lib/group-by.ts';
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
 import type { MarketPositions } from '../../../plan/types.ts';
 import { toPremium } from '../../ui/parts.tsx';
 import { nameArea, nameOf, type Row } from './rows.ts';

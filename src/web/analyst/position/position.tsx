@@ -1,6 +1,6 @@
+import { describeSource } from '../../../insurance/rules/quote/source.ts';
 import { count } from '../../../lib/count.ts';
 import { toMetal } from '../../../plan/kind.ts';
-import { describeSource } from '../../../plan/quote/source.ts';
 import type { MarketPositions } from '../../../plan/types.ts';
 import { type Query, readPage } from '../../address/query.ts';
 import { useLoaded } from '../../api.ts';

@@ -1,7 +1,13 @@
+import { describeSource, warnIfYearIsOver } from '../../../insurance/rules/quote/source.ts';
+import {
+  type Facts,
+  type ItemColumn,
+  type Sheet,
+  toAboutSheet,
+  toSheet,
+} from '../../../insurance/sheets/sheet.ts';
 import { toShownId } from '../../../plan/id.ts';
-import { describeSource, warnIfYearIsOver } from '../../../plan/quote/source.ts';
 import type { MarketPositions } from '../../../plan/types.ts';
-import { type Facts, type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../../sheets/sheet.ts';
 import { toPremium } from '../../ui/parts.tsx';
 import { describeGap, describeReach, nameOf, type Row } from './rows.ts';
 

@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks';
+import { listDoubts } from '../../../insurance/people-files/book/groups.ts';
 import { count } from '../../../lib/count.ts';
 import { inGroups } from '../../../lib/groups.ts';
-import { listDoubts } from '../../../people-files/book/groups.ts';
 import { type Query, readPage } from '../../address/query.ts';
 import type { Loading } from '../../api.ts';
 import { focusContent } from '../../navigation/place.ts';

@@ -1,6 +1,6 @@
+import type { AskQuote } from '../../../insurance/people-files/book/renew-book.ts';
 import { describeProblem } from '../../../lib/describe-problem.ts';
 import { fetchWithRetries } from '../../../lib/fetch-with-retries.ts';
-import type { AskQuote } from '../../../people-files/book/renew-book.ts';
 import { client, take } from '../../api.ts';
 import { isPublished } from '../../session.ts';
 import { createQuoteMemory } from './remember-quotes.ts';

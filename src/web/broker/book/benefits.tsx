@@ -1,6 +1,6 @@
 /** The small table of a proposal. */
-import { type Price, toDollars } from '../../../plan/care/cost-sharing.ts';
-import { isCovered } from '../../../plan/drugs/coverage.ts';
+import { type Price, toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import { isCovered } from '../../../insurance/rules/drugs/coverage.ts';
 import { splitVariant, toShownId } from '../../../plan/id.ts';
 import type { QuoteItem } from '../../../plan/types.ts';
 import { say, t } from '../../messages/language.ts';

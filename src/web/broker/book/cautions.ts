@@ -1,10 +1,10 @@
 /** What else a proposal must say: above the plans if it could change a decision, and otherwise in the small print. */
 
+import { revealingNotes } from '../../../insurance/people-files/book/report.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import type { Change } from '../../../insurance/rules/renewal/conclusion.ts';
+import { join, type Sentence } from '../../../insurance/rules/sentences.ts';
 import { groupBy } from '../../../lib/group-by.ts';
-import { revealingNotes } from '../../../people-files/book/report.ts';
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
-import type { Change } from '../../../plan/renewal/conclusion.ts';
-import { join, type Sentence } from '../../../plan/sentences.ts';
 import type { Note } from '../../../plan/types.ts';
 import { say, t, toList } from '../../messages/language.ts';
 import { describeLoss } from '../../ui/advice.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
-import { describeClient } from '../../../people-files/book/groups.ts';
-import type { Renewed } from '../../../people-files/book/renew-book.ts';
-import { listRemarks } from '../../../people-files/book/report.ts';
+import { describeClient } from '../../../insurance/people-files/book/groups.ts';
+import type { Renewed } from '../../../insurance/people-files/book/renew-book.ts';
+import { listRemarks } from '../../../insurance/people-files/book/report.ts';
 import { parseObjectId } from '../../../plan/id.ts';
 import { parseQuery, type Query } from '../../address/query.ts';
 import { chooseLanguage } from '../../messages/language.ts';

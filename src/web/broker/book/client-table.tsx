@@ -5,10 +5,10 @@ import {
   type GroupName,
   listContradictions,
   needsCall,
-} from '../../../people-files/book/groups.ts';
-import type { Renewed } from '../../../people-files/book/renew-book.ts';
-import { findStatedNetPremium } from '../../../people-files/book/stated.ts';
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
+} from '../../../insurance/people-files/book/groups.ts';
+import type { Renewed } from '../../../insurance/people-files/book/renew-book.ts';
+import { findStatedNetPremium } from '../../../insurance/people-files/book/stated.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
 import { listAges } from '../../messages/language.ts';
 import { toHref } from '../../navigation/location.ts';
 import { toPhoneHref } from '../../ui/exchange.ts';

@@ -1,9 +1,9 @@
 /** An export on its way through the page: into storage, and from there into quotes, a workbook, and proposals. */
 import { expect, test } from 'bun:test';
-import { readBook } from '../../../people-files/book/read-book.ts';
-import { renewBook } from '../../../people-files/book/renew-book.ts';
-import { toRenewalSheets } from '../../../people-files/book/report.ts';
-import { askRenewal, plan, toTestId } from '../../../plan/renewal/renewal.fixture.ts';
+import { readBook } from '../../../insurance/people-files/book/read-book.ts';
+import { renewBook } from '../../../insurance/people-files/book/renew-book.ts';
+import { toRenewalSheets } from '../../../insurance/people-files/book/report.ts';
+import { askRenewal, plan, toTestId } from '../../../insurance/rules/renewal/renewal.fixture.ts';
 import { addList, changeClient, importBook } from '../clients/changes.ts';
 import { toClient } from '../clients/household.ts';
 import { parseList, startList, writeList } from '../clients/list.ts';

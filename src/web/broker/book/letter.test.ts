@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'bun:test';
-import { findQuoteCalendar } from '../../../plan/enrollment/quote-calendar.ts';
-import { conclude } from '../../../plan/renewal/conclusion.ts';
-import { askRenewal, plan } from '../../../plan/renewal/renewal.fixture.ts';
+import { findQuoteCalendar } from '../../../insurance/rules/enrollment/quote-calendar.ts';
+import { conclude } from '../../../insurance/rules/renewal/conclusion.ts';
+import { askRenewal, plan } from '../../../insurance/rules/renewal/renewal.fixture.ts';
 import { spanish } from '../../messages/catalog.fixture.ts';
 import { speak } from '../../messages/language.ts';
 import { listAssumptions, listCautions } from './cautions.ts';

@@ -1,18 +1,21 @@
 /** What a proposal tells a client first, in the language of the page. The amounts are those of the renewal's conclusion. */
 
+import {
+  listContradictions,
+  listRenewalContradictions,
+} from '../../../insurance/people-files/book/groups.ts';
+import type { Renewed } from '../../../insurance/people-files/book/renew-book.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import type { Calendar } from '../../../insurance/rules/enrollment/calendar.ts';
+import { toYear } from '../../../insurance/rules/enrollment/days.ts';
+import { splitName } from '../../../insurance/rules/plan-name.ts';
+import type { Conclusion } from '../../../insurance/rules/renewal/conclusion.ts';
+import type { NewToMedicare } from '../../../insurance/rules/renewal/medicare.ts';
+import type { Option } from '../../../insurance/rules/renewal/option.ts';
+import { losesPlan } from '../../../insurance/rules/renewal/switching.ts';
+import { join, type Sentence } from '../../../insurance/rules/sentences.ts';
 import { toLongDay } from '../../../lib/days.ts';
-import { listContradictions, listRenewalContradictions } from '../../../people-files/book/groups.ts';
-import type { Renewed } from '../../../people-files/book/renew-book.ts';
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
-import type { Calendar } from '../../../plan/enrollment/calendar.ts';
-import { toYear } from '../../../plan/enrollment/days.ts';
 import { toShownId } from '../../../plan/id.ts';
-import { splitName } from '../../../plan/plan-name.ts';
-import type { Conclusion } from '../../../plan/renewal/conclusion.ts';
-import type { NewToMedicare } from '../../../plan/renewal/medicare.ts';
-import type { Option } from '../../../plan/renewal/option.ts';
-import { losesPlan } from '../../../plan/renewal/switching.ts';
-import { join, type Sentence } from '../../../plan/sentences.ts';
 import type { Quote, QuoteItem, QuoteRequest, Renewal } from '../../../plan/types.ts';
 import { say, type Text, t } from '../../messages/language.ts';
 import { describePremium, describeSaving, describeStaying, nameOption, ruleTexts } from '../../ui/advice.ts';

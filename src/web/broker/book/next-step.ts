@@ -1,9 +1,9 @@
 /** What a proposal asks the client to do, and by when. */
 
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
-import { toYear } from '../../../plan/enrollment/days.ts';
-import { losesPlan } from '../../../plan/renewal/switching.ts';
-import { join } from '../../../plan/sentences.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import { toYear } from '../../../insurance/rules/enrollment/days.ts';
+import { losesPlan } from '../../../insurance/rules/renewal/switching.ts';
+import { join } from '../../../insurance/rules/sentences.ts';
 import { t } from '../../messages/language.ts';
 import { describeDeadline, toDayName } from '../../ui/deadline.ts';
 import { findExchange } from '../../ui/exchange.ts';

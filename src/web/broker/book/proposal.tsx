@@ -1,9 +1,9 @@
 /** One page for a client, in their language. */
 
 import type { ComponentChildren } from 'preact';
+import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
+import { toYearCosts } from '../../../insurance/rules/expected/year-costs.ts';
 import { findToday } from '../../../lib/days.ts';
-import { toMoney } from '../../../plan/care/cost-sharing.ts';
-import { toYearCosts } from '../../../plan/expected/year-costs.ts';
 import type { QuotePerson } from '../../../plan/types.ts';
 import { useLoaded } from '../../api.ts';
 import { english, type Words } from '../../messages/english.ts';

@@ -1,4 +1,4 @@
-import type { AskQuote } from '../../../people-files/book/renew-book.ts';
+import type { AskQuote } from '../../../insurance/people-files/book/renew-book.ts';
 import { readEdition } from '../../edition.ts';
 
 /** A server's plans can change without notice, so its answers are not used for longer than this. */

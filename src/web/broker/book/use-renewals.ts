@@ -1,8 +1,8 @@
 /** Quotes the list whenever it opens, and again when a household or the plans change. */
 import { useMemo, useState } from 'preact/hooks';
-import { findGroup, type Group, listAllGroups } from '../../../people-files/book/groups.ts';
-import type { Book } from '../../../people-files/book/read-book.ts';
-import { type Renewals, type Renewed, renewBook } from '../../../people-files/book/renew-book.ts';
+import { findGroup, type Group, listAllGroups } from '../../../insurance/people-files/book/groups.ts';
+import type { Book } from '../../../insurance/people-files/book/read-book.ts';
+import { type Renewals, type Renewed, renewBook } from '../../../insurance/people-files/book/renew-book.ts';
 import { type Loading, useLoaded } from '../../api.ts';
 import { toClient } from '../clients/household.ts';
 import type { ClientList, SavedClient } from '../clients/list.ts';

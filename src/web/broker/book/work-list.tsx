@@ -1,11 +1,11 @@
 import { useMemo, useState } from 'preact/hooks';
+import { findCallDeadline } from '../../../insurance/people-files/book/groups.ts';
+import type { Renewals } from '../../../insurance/people-files/book/renew-book.ts';
+import { listNotes, listWarnings, toRenewalSheets } from '../../../insurance/people-files/book/report.ts';
+import { findCalendar } from '../../../insurance/rules/enrollment/calendar.ts';
+import { countDays, type Day } from '../../../insurance/rules/enrollment/days.ts';
 import { count } from '../../../lib/count.ts';
 import { findToday } from '../../../lib/days.ts';
-import { findCallDeadline } from '../../../people-files/book/groups.ts';
-import type { Renewals } from '../../../people-files/book/renew-book.ts';
-import { listNotes, listWarnings, toRenewalSheets } from '../../../people-files/book/report.ts';
-import { findCalendar } from '../../../plan/enrollment/calendar.ts';
-import { countDays, type Day } from '../../../plan/enrollment/days.ts';
 import type { Query } from '../../address/query.ts';
 import { toHref } from '../../navigation/location.ts';
 import { Band, type Headline } from '../../ui/band.tsx';

@@ -1,6 +1,6 @@
 /** Which clients a broker works on, and in which order. */
-import { needsCall } from '../../../people-files/book/groups.ts';
-import { toWords } from '../../../plan/care/benefits.ts';
+import { needsCall } from '../../../insurance/people-files/book/groups.ts';
+import { toWords } from '../../../insurance/rules/care/benefits.ts';
 import { findContact, nameClient } from '../clients/household.ts';
 import type { SavedClient } from '../clients/list.ts';
 import { toDigits } from '../clients/match.ts';

@@ -1,6 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { count } from '../../../lib/count.ts';
-import { concludeQuote } from '../../../people-files/census/conclusion.ts';
+import { concludeQuote } from '../../../insurance/people-files/census/conclusion.ts';
 import {
   describeCensus,
   describeMedicare,
@@ -18,8 +17,9 @@ import {
   type Report,
   toName,
   toReportSheets,
-} from '../../../people-files/census/report.ts';
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
+} from '../../../insurance/people-files/census/report.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import { count } from '../../../lib/count.ts';
 import type { GroupQuoteItem } from '../../../plan/types.ts';
 import { Band } from '../../ui/band.tsx';
 import { DownloadButton } from '../../ui/download.tsx';

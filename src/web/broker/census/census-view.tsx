@@ -1,4 +1,4 @@
-import type { Report } from '../../../people-files/census/report.ts';
+import type { Report } from '../../../insurance/people-files/census/report.ts';
 import type { GroupQuoteItem } from '../../../plan/types.ts';
 import { toReason, useLoaded } from '../../api.ts';
 import { Band } from '../../ui/band.tsx';

@@ -1,6 +1,6 @@
 /** What a broker enters for an employer, and the quote for it. */
-import type { Report } from '../../../people-files/census/report.ts';
-import { type Terms, toGroupRequest } from '../../../people-files/census/terms.ts';
+import type { Report } from '../../../insurance/people-files/census/report.ts';
+import { type Terms, toGroupRequest } from '../../../insurance/people-files/census/terms.ts';
 import type { components } from '../../../routes/generated/types.ts';
 import { client, findPlaces, take } from '../../api.ts';
 import { askWorker } from '../../ui/worker/ask.ts';

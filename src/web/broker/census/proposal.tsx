@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { concludeQuote } from '../../../people-files/census/conclusion.ts';
+import { concludeQuote } from '../../../insurance/people-files/census/conclusion.ts';
 import {
   describeCensus,
   describeMedicare,
@@ -13,9 +13,9 @@ import {
   listWarnings,
   type Report,
   toName,
-} from '../../../people-files/census/report.ts';
-import { type Price, toDollars, toPrice } from '../../../plan/care/cost-sharing.ts';
-import { toServiceName } from '../../../plan/care/service-words.ts';
+} from '../../../insurance/people-files/census/report.ts';
+import { type Price, toDollars, toPrice } from '../../../insurance/rules/care/cost-sharing.ts';
+import { toServiceName } from '../../../insurance/rules/care/service-words.ts';
 import { toShownId } from '../../../plan/id.ts';
 import type { GroupQuoteItem } from '../../../plan/types.ts';
 import { Amounts } from '../../ui/band.tsx';

@@ -1,6 +1,6 @@
 /** What can happen to the list. Each change returns a new one. */
-import type { Book } from '../../../people-files/book/read-book.ts';
-import { describeLeftOut } from '../../../people-files/census/review.ts';
+import type { Book } from '../../../insurance/people-files/book/read-book.ts';
+import { describeLeftOut } from '../../../insurance/people-files/census/review.ts';
 import { listDifferences } from './differences.ts';
 import { listConflicts, nameClient, toListed } from './household.ts';
 import { toId } from './id.ts';

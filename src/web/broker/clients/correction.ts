@@ -1,5 +1,5 @@
 /** What a broker can correct on a client's page, as the form has it. */
-import { findAge } from '../../../people-files/census/dates.ts';
+import { findAge } from '../../../insurance/people-files/census/dates.ts';
 import { toShownId } from '../../../plan/id.ts';
 import { toQuery } from '../../address/query.ts';
 import { defaultCare, readShopper, toNumber, writeShopper } from '../../address/shopper.ts';

@@ -1,6 +1,6 @@
 /** Converts between the clients of a book, which are quoted, and those of the list, which are stored. */
-import type { Book, Client, Household } from '../../../people-files/book/read-book.ts';
-import { findShoppingYear } from '../../../plan/enrollment/days.ts';
+import type { Book, Client, Household } from '../../../insurance/people-files/book/read-book.ts';
+import { findShoppingYear } from '../../../insurance/rules/enrollment/days.ts';
 import { parseObjectId } from '../../../plan/id.ts';
 import { type Changes, hasHousehold, parseQuery, type Query, toQuery } from '../../address/query.ts';
 import { toHouseholdRequest } from '../../address/request.ts';

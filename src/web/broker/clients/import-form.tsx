@@ -2,9 +2,9 @@
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import exampleText from '../../../../examples/clients.csv' with { type: 'text' };
+import type { Book } from '../../../insurance/people-files/book/read-book.ts';
 import { count } from '../../../lib/count.ts';
 import { findToday } from '../../../lib/days.ts';
-import type { Book } from '../../../people-files/book/read-book.ts';
 import { toReason, useLoaded } from '../../api.ts';
 import { Field } from '../../ui/field.tsx';
 import { Long } from '../../ui/long.tsx';

@@ -1,4 +1,4 @@
-import { readBook } from '../../../people-files/book/read-book.ts';
+import { readBook } from '../../../insurance/people-files/book/read-book.ts';
 import { importBook } from './changes.ts';
 import { startList } from './list.ts';
 

@@ -1,10 +1,11 @@
 /** The stored form of a broker's clients, in the browser and in a downloaded copy. It has no quotes, which would go stale. */
+
+import type { Ichra, NewPolicy } from '../../../insurance/people-files/book/client.ts';
+import type { Member } from '../../../insurance/people-files/book/contact.ts';
+import type { Client } from '../../../insurance/people-files/book/read-book.ts';
+import type { Stated } from '../../../insurance/people-files/book/stated.ts';
+import { findShoppingYear } from '../../../insurance/rules/enrollment/days.ts';
 import { ExplainedError } from '../../../lib/explained-error.ts';
-import type { Ichra, NewPolicy } from '../../../people-files/book/client.ts';
-import type { Member } from '../../../people-files/book/contact.ts';
-import type { Client } from '../../../people-files/book/read-book.ts';
-import type { Stated } from '../../../people-files/book/stated.ts';
-import { findShoppingYear } from '../../../plan/enrollment/days.ts';
 import { toId } from './id.ts';
 import { type Topic, topicNames } from './merge.ts';
 

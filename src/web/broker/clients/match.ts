@@ -2,8 +2,9 @@
  * Finds the same clients in two lists. People may move or change their number, but another date of birth is another person.
  * In doubt they are two, so that nobody gets someone else's notes or is marked as done.
  */
+
+import { toWords } from '../../../insurance/rules/care/benefits.ts';
 import { groupBy } from '../../../lib/group-by.ts';
-import { toWords } from '../../../plan/care/benefits.ts';
 import { findFacts, findYear } from './household.ts';
 import type { SavedClient } from './list.ts';
 

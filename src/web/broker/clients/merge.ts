@@ -2,9 +2,9 @@
  * Merges two versions of a household that began as the same one: the broker's own, and a newer export's or another
  * computer's. What only one of them changed is taken. Where both did, the broker's own stays, and the conflict is reported.
  */
-import type { Member } from '../../../people-files/book/contact.ts';
-import { counties } from '../../../places/counties.ts';
-import { toMoney } from '../../../plan/care/cost-sharing.ts';
+import type { Member } from '../../../insurance/people-files/book/contact.ts';
+import { counties } from '../../../insurance/places/counties.ts';
+import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
 import { toShownId } from '../../../plan/id.ts';
 import type { Name } from '../../address/parameters.ts';
 import { type Changes, type Query, toQuery } from '../../address/query.ts';

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
+import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
 import { findToday } from '../../../lib/days.ts';
-import { toMoney } from '../../../plan/care/cost-sharing.ts';
 import { toShownId } from '../../../plan/id.ts';
 import { type Query, toQuery } from '../../address/query.ts';
 import { readShopper } from '../../address/shopper.ts';

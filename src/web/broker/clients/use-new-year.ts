@@ -1,4 +1,4 @@
-import { findShoppingYear } from '../../../plan/enrollment/days.ts';
+import { findShoppingYear } from '../../../insurance/rules/enrollment/days.ts';
 import { hasPlace } from '../../address/query.ts';
 import { toHouseholdRequest } from '../../address/request.ts';
 import { client, useLoaded } from '../../api.ts';

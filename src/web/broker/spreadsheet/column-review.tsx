@@ -1,6 +1,10 @@
 import { useState } from 'preact/hooks';
-import { listMeanings, type Purpose } from '../../../people-files/census/columns.ts';
-import { type Correction, ignore, mergeCorrections } from '../../../people-files/census/corrections.ts';
+import { listMeanings, type Purpose } from '../../../insurance/people-files/census/columns.ts';
+import {
+  type Correction,
+  ignore,
+  mergeCorrections,
+} from '../../../insurance/people-files/census/corrections.ts';
 import {
   describeLayout,
   describeLeftOut,
@@ -8,7 +12,7 @@ import {
   type Review,
   type ReviewedColumn,
   type ReviewedValue,
-} from '../../../people-files/census/review.ts';
+} from '../../../insurance/people-files/census/review.ts';
 import type { Loading } from '../../api.ts';
 import { Long } from '../../ui/long.tsx';
 import { Loaded } from '../../ui/parts.tsx';

@@ -4,7 +4,7 @@ import {
   type Correction,
   parseSaved,
   type SavedCorrections,
-} from '../../../people-files/census/corrections.ts';
+} from '../../../insurance/people-files/census/corrections.ts';
 import type { Spreadsheet } from '../../ui/worker/tasks.ts';
 
 export interface Source {

@@ -1,4 +1,4 @@
-import { splitName } from '../../../plan/plan-name.ts';
+import { splitName } from '../../../insurance/rules/plan-name.ts';
 import type { Plan } from '../../../plan/types.ts';
 import type { QuotedPlan } from '../finder/quotes.ts';
 

@@ -1,8 +1,8 @@
 /** The headline of a comparison, on the screen and on paper. */
 
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
-import { findTradeOff } from '../../../plan/expected/trade-off.ts';
-import { toYearCosts } from '../../../plan/expected/year-costs.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import { findTradeOff } from '../../../insurance/rules/expected/trade-off.ts';
+import { toYearCosts } from '../../../insurance/rules/expected/year-costs.ts';
 import { t, toList } from '../../messages/language.ts';
 import type { Headline } from '../../ui/band.tsx';
 import { describePeriod } from '../../ui/period.ts';

@@ -1,8 +1,8 @@
-import { isDrugNote } from '../../../plan/drugs/notes.ts';
-import type { Calendar } from '../../../plan/enrollment/calendar.ts';
-import { isMinor } from '../../../plan/expected/notes.ts';
-import { toYearCosts } from '../../../plan/expected/year-costs.ts';
-import type { AssumptionCode } from '../../../plan/quote/note-codes.ts';
+import { isDrugNote } from '../../../insurance/rules/drugs/notes.ts';
+import type { Calendar } from '../../../insurance/rules/enrollment/calendar.ts';
+import { isMinor } from '../../../insurance/rules/expected/notes.ts';
+import { toYearCosts } from '../../../insurance/rules/expected/year-costs.ts';
+import type { AssumptionCode } from '../../../insurance/rules/quote/note-codes.ts';
 import type { Quote, Renewal } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { readShopper } from '../../address/shopper.ts';

@@ -4,8 +4,8 @@ import {
   isImportant,
   listServices,
   type Service,
-} from '../../../plan/care/benefits.ts';
-import { toMoney } from '../../../plan/care/cost-sharing.ts';
+} from '../../../insurance/rules/care/benefits.ts';
+import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
 import { nameIssuer } from '../../../plan/id.ts';
 import type { Plan, Quote, QuotedDrug } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';

@@ -1,5 +1,5 @@
+import { isYearOver } from '../../../insurance/rules/quote/source.ts';
 import { findKind } from '../../../plan/kind.ts';
-import { isYearOver } from '../../../plan/quote/source.ts';
 import { type Changes, toggle } from '../../address/query.ts';
 import { t } from '../../messages/language.ts';
 import { ExplainedMetal, Term } from '../../ui/glossary.tsx';

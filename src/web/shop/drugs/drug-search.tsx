@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { nameProduct } from '../../../plan/drugs/catalog.ts';
+import { nameProduct } from '../../../insurance/rules/drugs/catalog.ts';
 import { client, take, useLoaded } from '../../api.ts';
 import { t } from '../../messages/language.ts';
 import { Loaded } from '../../ui/parts.tsx';
@@ -12,7 +12,7 @@ const maxMatches = 5;
 async function loadSearch() {
   const [answer, { openSearch }] = await Promise.all([
     client.GET('/v1/drug-names'),
-    import('../../../plan/drugs/search.ts'),
+    import('../../../insurance/rules/drugs/search.ts'),
   ]);
   return {
     search: answer.response.status === 404 ? undefined : openSearch(await take(Promise.resolve(answer))),

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { defaultFills, maxDrugs } from '../../../plan/drugs/catalog.ts';
+import { defaultFills, maxDrugs } from '../../../insurance/rules/drugs/catalog.ts';
 import type { Prescription, Quote } from '../../../plan/types.ts';
 import { t } from '../../messages/language.ts';
 import { readAmount, toAmountAttributes } from '../../ui/amount.ts';

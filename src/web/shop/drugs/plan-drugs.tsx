@@ -1,4 +1,4 @@
-import { coverageLabels } from '../../../plan/drugs/wording.ts';
+import { coverageLabels } from '../../../insurance/rules/drugs/wording.ts';
 import type { QuotedDrug, QuoteItem } from '../../../plan/types.ts';
 import { t } from '../../messages/language.ts';
 import { Icon } from '../../ui/icon.tsx';

@@ -1,15 +1,15 @@
 /** Says how a plan covers a drug. Cards, comparisons, proposals and workbooks use the same words. */
 
-import { toLongDay } from '../../../lib/days.ts';
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
-import { isUncoveredSpecialty, listRestrictions, nameDrug } from '../../../plan/drugs/notes.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import { isUncoveredSpecialty, listRestrictions, nameDrug } from '../../../insurance/rules/drugs/notes.ts';
 import {
   changeSentences,
   coverageLabels,
   type DrugChange,
   explainChange,
-} from '../../../plan/drugs/wording.ts';
-import { roundToTen } from '../../../plan/money.ts';
+} from '../../../insurance/rules/drugs/wording.ts';
+import { roundToTen } from '../../../insurance/rules/money.ts';
+import { toLongDay } from '../../../lib/days.ts';
 import type { QuotedDrug, QuoteItem, Renewal } from '../../../plan/types.ts';
 import { say, t, toList, toServiceName } from '../../messages/language.ts';
 import { toLabelName } from './label-name.ts';

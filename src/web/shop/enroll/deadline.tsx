@@ -1,8 +1,8 @@
 /** The full explanation of when someone can enroll. */
 
-import type { Calendar } from '../../../plan/enrollment/calendar.ts';
-import { countDays } from '../../../plan/enrollment/days.ts';
-import { join } from '../../../plan/sentences.ts';
+import type { Calendar } from '../../../insurance/rules/enrollment/calendar.ts';
+import { countDays } from '../../../insurance/rules/enrollment/days.ts';
+import { join } from '../../../insurance/rules/sentences.ts';
 import { t } from '../../messages/language.ts';
 import type { Headline } from '../../ui/band.tsx';
 import { describeDeadline } from '../../ui/deadline.ts';

@@ -1,5 +1,5 @@
-import { findShoppingYear } from '../../../plan/enrollment/days.ts';
-import { findPeriod } from '../../../plan/enrollment/periods.ts';
+import { findShoppingYear } from '../../../insurance/rules/enrollment/days.ts';
+import { findPeriod } from '../../../insurance/rules/enrollment/periods.ts';
 import { isQuoted, type Query } from '../../address/query.ts';
 import { useLoaded } from '../../api.ts';
 import { t } from '../../messages/language.ts';

@@ -1,6 +1,6 @@
 /** The next step: until when to enroll, where, and what to look for. */
 
-import { type Calendar, withoutDates } from '../../../plan/enrollment/calendar.ts';
+import { type Calendar, withoutDates } from '../../../insurance/rules/enrollment/calendar.ts';
 import { splitVariant, toShownId } from '../../../plan/id.ts';
 import { findKind } from '../../../plan/kind.ts';
 import type { Plan } from '../../../plan/types.ts';

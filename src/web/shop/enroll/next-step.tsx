@@ -1,5 +1,5 @@
-import { type Calendar, isTimeForNextYear } from '../../../plan/enrollment/calendar.ts';
-import { type Day, toYear } from '../../../plan/enrollment/days.ts';
+import { type Calendar, isTimeForNextYear } from '../../../insurance/rules/enrollment/calendar.ts';
+import { type Day, toYear } from '../../../insurance/rules/enrollment/days.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Changes } from '../../address/query.ts';
 import { say, t } from '../../messages/language.ts';

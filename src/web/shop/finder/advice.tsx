@@ -1,11 +1,11 @@
 /** The notes of a quote that a household has to act on. */
 
 import type { VNode } from 'preact';
-import { toYear } from '../../../plan/enrollment/days.ts';
-import { findNote } from '../../../plan/quote/policy.ts';
-import type { Situation } from '../../../plan/quote/situation.ts';
-import { join } from '../../../plan/sentences.ts';
-import { medicareAge } from '../../../plan/subsidy/programs.ts';
+import { toYear } from '../../../insurance/rules/enrollment/days.ts';
+import { findNote } from '../../../insurance/rules/quote/policy.ts';
+import type { Situation } from '../../../insurance/rules/quote/situation.ts';
+import { join } from '../../../insurance/rules/sentences.ts';
+import { medicareAge } from '../../../insurance/rules/subsidy/programs.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { readShopper } from '../../address/shopper.ts';

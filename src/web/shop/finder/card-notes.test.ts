@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
-import { noteEstimate } from '../../../plan/expected/notes.ts';
-import { tableServices } from '../../../plan/expected/services.ts';
+import { noteEstimate } from '../../../insurance/rules/expected/notes.ts';
+import { tableServices } from '../../../insurance/rules/expected/services.ts';
 import { describeSharedNotes, listCardNotes } from './card-notes.ts';
 
 const notes = noteEstimate(tableServices);

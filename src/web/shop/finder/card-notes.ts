@@ -1,6 +1,6 @@
 /** Keeps a list of plans from repeating a note on every card. */
-import { isDrugNote } from '../../../plan/drugs/notes.ts';
-import { isMinor } from '../../../plan/expected/notes.ts';
+import { isDrugNote } from '../../../insurance/rules/drugs/notes.ts';
+import { isMinor } from '../../../insurance/rules/expected/notes.ts';
 import type { Note, Quote, QuoteItem } from '../../../plan/types.ts';
 import { say, t } from '../../messages/language.ts';
 

@@ -1,7 +1,7 @@
 /** Says how the first plan compares with the cheapest. It uses the amounts as the page shows them, so that readers can check it. */
 
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
-import { toYearCosts } from '../../../plan/expected/year-costs.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import { toYearCosts } from '../../../insurance/rules/expected/year-costs.ts';
 import type { Quote, QuoteItem } from '../../../plan/types.ts';
 import { t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
-import { fromCents, toCents } from '../../../plan/money.ts';
-import { canIncomeHaveChanged, findChangedIncome } from '../../../plan/subsidy/changed-income.ts';
+import { fromCents, toCents } from '../../../insurance/rules/money.ts';
+import { canIncomeHaveChanged, findChangedIncome } from '../../../insurance/rules/subsidy/changed-income.ts';
 import type { Shopper } from '../../address/shopper.ts';
 import { t } from '../../messages/language.ts';
 import { Field } from '../../ui/field.tsx';

@@ -1,4 +1,4 @@
-import { toMoney } from '../../../plan/care/cost-sharing.ts';
+import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { readShopper } from '../../address/shopper.ts';

@@ -1,6 +1,6 @@
-import { toMoney } from '../../../plan/care/cost-sharing.ts';
-import { fromCents, toCents } from '../../../plan/money.ts';
-import { looksMonthly } from '../../../plan/quote/situation.ts';
+import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
+import { fromCents, toCents } from '../../../insurance/rules/money.ts';
+import { looksMonthly } from '../../../insurance/rules/quote/situation.ts';
 import type { Query } from '../../address/query.ts';
 import { readShopper } from '../../address/shopper.ts';
 import { t } from '../../messages/language.ts';

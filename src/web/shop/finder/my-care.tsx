@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { careYearLabels, findCareYear, findDefaultPrice } from '../../../plan/care/care-years.ts';
+import { careYearLabels, findCareYear, findDefaultPrice } from '../../../insurance/rules/care/care-years.ts';
 import type { Care, Quote } from '../../../plan/types.ts';
 import { isCareYear, type Shopper, type ShopperPerson } from '../../address/shopper.ts';
 import { say, t, toServiceName } from '../../messages/language.ts';

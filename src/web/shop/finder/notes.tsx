@@ -1,7 +1,7 @@
-import { toMoney } from '../../../plan/care/cost-sharing.ts';
-import { rxTermsCredit } from '../../../plan/drugs/catalog.ts';
-import { isDrugNote } from '../../../plan/drugs/notes.ts';
-import type { AssumptionCode } from '../../../plan/quote/note-codes.ts';
+import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
+import { rxTermsCredit } from '../../../insurance/rules/drugs/catalog.ts';
+import { isDrugNote } from '../../../insurance/rules/drugs/notes.ts';
+import type { AssumptionCode } from '../../../insurance/rules/quote/note-codes.ts';
 import type { Note, Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { placesCredit } from '../../data-source.tsx';

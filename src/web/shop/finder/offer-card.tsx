@@ -1,4 +1,4 @@
-import { type Price, toDollars } from '../../../plan/care/cost-sharing.ts';
+import { type Price, toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
 import { toShownId } from '../../../plan/id.ts';
 import type { Quote, QuoteItem } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';

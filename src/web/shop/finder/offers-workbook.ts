@@ -1,9 +1,9 @@
 /** The finder's list as a workbook: the same filters, order and amounts, and all pages. */
 
-import { isDrugNote } from '../../../plan/drugs/notes.ts';
+import { isDrugNote } from '../../../insurance/rules/drugs/notes.ts';
+import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../../insurance/sheets/sheet.ts';
 import { toShownId } from '../../../plan/id.ts';
 import type { Quote, QuoteItem } from '../../../plan/types.ts';
-import { type ItemColumn, type Sheet, toAboutSheet, toSheet } from '../../../sheets/sheet.ts';
 import type { Query } from '../../address/query.ts';
 import { countPlans, say, t, toServiceName } from '../../messages/language.ts';
 import { toLevelName, toVariantLabel } from '../../messages/levels.ts';

@@ -1,5 +1,5 @@
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
-import { join } from '../../../plan/sentences.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import { join } from '../../../insurance/rules/sentences.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { say, t } from '../../messages/language.ts';

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
+import { splitName } from '../../../insurance/rules/plan-name.ts';
+import { type NamedPlan, searchByName } from '../../../insurance/rules/renewal/name-search.ts';
 import { groupBy } from '../../../lib/group-by.ts';
 import { toShownId, withoutVariant } from '../../../plan/id.ts';
-import { splitName } from '../../../plan/plan-name.ts';
-import { type NamedPlan, searchByName } from '../../../plan/renewal/name-search.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { findPlaces, useLoaded } from '../../api.ts';

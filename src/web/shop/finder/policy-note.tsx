@@ -1,4 +1,4 @@
-import type { Split } from '../../../plan/quote/policy.ts';
+import type { Split } from '../../../insurance/rules/quote/policy.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { readPolicy } from '../../address/request.ts';

@@ -1,10 +1,10 @@
 /** The people who probably get a public program instead of a plan. */
 import { useState } from 'preact/hooks';
-import { toMoney } from '../../../plan/care/cost-sharing.ts';
-import { join } from '../../../plan/sentences.ts';
-import { programNames } from '../../../plan/subsidy/program-names.ts';
-import { pediatricAgeLimit } from '../../../plan/subsidy/programs.ts';
-import { workIncome } from '../../../plan/subsidy/work-requirement.ts';
+import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
+import { join } from '../../../insurance/rules/sentences.ts';
+import { programNames } from '../../../insurance/rules/subsidy/program-names.ts';
+import { pediatricAgeLimit } from '../../../insurance/rules/subsidy/programs.ts';
+import { workIncome } from '../../../insurance/rules/subsidy/work-requirement.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Shopper, ShopperPerson } from '../../address/shopper.ts';
 import { t, toList } from '../../messages/language.ts';

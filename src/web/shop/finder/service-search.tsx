@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { findNamedServices } from '../../../plan/care/service-words.ts';
+import { findNamedServices } from '../../../insurance/rules/care/service-words.ts';
 import { say, t, toServiceName } from '../../messages/language.ts';
 import { SearchField } from '../../ui/search-field.tsx';
 import { maxServices } from './quotes.ts';

@@ -1,11 +1,15 @@
 /** Headlines for the situations in which choosing a plan is not the first thing to do. */
 
-import { toDollars, toMoney } from '../../../plan/care/cost-sharing.ts';
-import type { Calendar } from '../../../plan/enrollment/calendar.ts';
-import type { Split } from '../../../plan/quote/policy.ts';
-import { type AffordableOffer, findSituation, type Situation } from '../../../plan/quote/situation.ts';
-import { join } from '../../../plan/sentences.ts';
-import { programNames } from '../../../plan/subsidy/program-names.ts';
+import { toDollars, toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
+import type { Calendar } from '../../../insurance/rules/enrollment/calendar.ts';
+import type { Split } from '../../../insurance/rules/quote/policy.ts';
+import {
+  type AffordableOffer,
+  findSituation,
+  type Situation,
+} from '../../../insurance/rules/quote/situation.ts';
+import { join } from '../../../insurance/rules/sentences.ts';
+import { programNames } from '../../../insurance/rules/subsidy/program-names.ts';
 import type { Quote, QuoteRequest } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { t, toList } from '../../messages/language.ts';

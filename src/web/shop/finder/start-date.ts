@@ -1,11 +1,11 @@
 /** The first day of coverage that the shopper's quotes are for. */
 
+import { type Calendar, listStarts } from '../../../insurance/rules/enrollment/calendar.ts';
+import { type Day, toYear } from '../../../insurance/rules/enrollment/days.ts';
+import { findQuoteCalendar, type Known } from '../../../insurance/rules/enrollment/quote-calendar.ts';
+import { type PolicyQuote, quotePolicy } from '../../../insurance/rules/quote/policy.ts';
 import { findToday } from '../../../lib/days.ts';
-import { type Calendar, listStarts } from '../../../plan/enrollment/calendar.ts';
-import { type Day, toYear } from '../../../plan/enrollment/days.ts';
-import { findQuoteCalendar, type Known } from '../../../plan/enrollment/quote-calendar.ts';
 import { parseObjectId } from '../../../plan/id.ts';
-import { type PolicyQuote, quotePolicy } from '../../../plan/quote/policy.ts';
 import type { Quote, QuoteRequest, Renewal } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { readPolicy, toHouseholdRequest, toKindRequest } from '../../address/request.ts';

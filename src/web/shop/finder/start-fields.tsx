@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
+import type { Day } from '../../../insurance/rules/enrollment/days.ts';
+import type { Dates } from '../../../insurance/rules/enrollment/quote-calendar.ts';
 import { toLongDay } from '../../../lib/days.ts';
-import type { Day } from '../../../plan/enrollment/days.ts';
-import type { Dates } from '../../../plan/enrollment/quote-calendar.ts';
 import { readDay } from '../../address/shopper.ts';
 import { say, t } from '../../messages/language.ts';
 import { Field } from '../../ui/field.tsx';

@@ -1,7 +1,7 @@
 /** Says who a quote is for. Nothing that affects a price may be missing here. */
 
-import { careYearLabels } from '../../../plan/care/care-years.ts';
-import { toMoney } from '../../../plan/care/cost-sharing.ts';
+import { careYearLabels } from '../../../insurance/rules/care/care-years.ts';
+import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { type Flag, hasCare, readShopper, type Shopper, type ShopperPerson } from '../../address/shopper.ts';

@@ -3,9 +3,9 @@ import {
   isTimeForNextYear,
   type Loss,
   listStarts,
-} from '../../../plan/enrollment/calendar.ts';
-import { type Day, toYear } from '../../../plan/enrollment/days.ts';
-import { join } from '../../../plan/sentences.ts';
+} from '../../../insurance/rules/enrollment/calendar.ts';
+import { type Day, toYear } from '../../../insurance/rules/enrollment/days.ts';
+import { join } from '../../../insurance/rules/sentences.ts';
 import type { Quote } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { toLaterIncome } from '../../address/shopper.ts';

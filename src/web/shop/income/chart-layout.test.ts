@@ -1,7 +1,7 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import fc from 'fast-check';
-import { ask } from '../../../plan/market.fixture.ts';
-import { plans } from '../../../plan/quote/by-income.fixture.ts';
+import { ask } from '../../../insurance/rules/market.fixture.ts';
+import { plans } from '../../../insurance/rules/quote/by-income.fixture.ts';
 import { lineHeight } from './chart-labels.ts';
 import { layOut } from './chart-layout.ts';
 import { listStops, moveTo } from './stops.ts';

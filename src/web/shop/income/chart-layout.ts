@@ -1,5 +1,5 @@
 /** Places the parts of the chart so that no two labels overlap, at any width and in any language. In pixels. */
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
 import {
   type Box,
   center,

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { ask, makePlan } from '../../../plan/market.fixture.ts';
+import { ask, makePlan } from '../../../insurance/rules/market.fixture.ts';
 import { concludeIncome } from './conclusion.ts';
 
 const rates = { 0: 300, 21: 560, 40: 665, 55: 1161 };

@@ -1,9 +1,9 @@
 /** The headline for a household whose income is near a limit of the tax credit. It needs only an ordinary quote. */
 
-import { toMoney } from '../../../plan/care/cost-sharing.ts';
-import { roundToTen } from '../../../plan/money.ts';
-import type { AssumptionCode, AssumptionValues } from '../../../plan/quote/note-codes.ts';
-import { findRepayment } from '../../../plan/subsidy/repayment.ts';
+import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
+import { roundToTen } from '../../../insurance/rules/money.ts';
+import type { AssumptionCode, AssumptionValues } from '../../../insurance/rules/quote/note-codes.ts';
+import { findRepayment } from '../../../insurance/rules/subsidy/repayment.ts';
 import type { Note, Quote } from '../../../plan/types.ts';
 import { t } from '../../messages/language.ts';
 import type { Headline } from '../../ui/band.tsx';

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
+import { splitName } from '../../../insurance/rules/plan-name.ts';
+import type { AssumptionCode } from '../../../insurance/rules/quote/note-codes.ts';
 import { toShownId } from '../../../plan/id.ts';
-import { splitName } from '../../../plan/plan-name.ts';
-import type { AssumptionCode } from '../../../plan/quote/note-codes.ts';
 import type { PlanByIncome, Quote, QuoteRequest } from '../../../plan/types.ts';
 import { isQuoted, type Query } from '../../address/query.ts';
 import { useLoaded } from '../../api.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
-import { ask } from '../../../plan/market.fixture.ts';
-import { plans } from '../../../plan/quote/by-income.fixture.ts';
+import { ask } from '../../../insurance/rules/market.fixture.ts';
+import { plans } from '../../../insurance/rules/quote/by-income.fixture.ts';
 import { concludeChange } from './nearest-limit.ts';
 
 test.each([

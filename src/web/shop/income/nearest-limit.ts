@@ -1,5 +1,5 @@
 /** Builds the headline from the income limit nearest to the household's income, among those that affect one plan. */
-import { toDollars, toMoney } from '../../../plan/care/cost-sharing.ts';
+import { toDollars, toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
 import type { IncomeRange, PlanByIncome, Quote } from '../../../plan/types.ts';
 import { say, t } from '../../messages/language.ts';
 import type { Headline } from '../../ui/band.tsx';

@@ -1,8 +1,8 @@
 /** Names what a household gets in a range of income. */
 
-import { toDollars, toMoney } from '../../../plan/care/cost-sharing.ts';
+import { toDollars, toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
+import { programLabels } from '../../../insurance/rules/subsidy/program-names.ts';
 import { toMetal } from '../../../plan/kind.ts';
-import { programLabels } from '../../../plan/subsidy/program-names.ts';
 import type { IncomeRange, PlanByIncome } from '../../../plan/types.ts';
 import { listAges, t } from '../../messages/language.ts';
 import { toVariantLabel } from '../../messages/levels.ts';

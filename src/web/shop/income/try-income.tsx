@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
-import { toDollars, toMoney } from '../../../plan/care/cost-sharing.ts';
+import { toDollars, toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
 import type { PlanByIncome } from '../../../plan/types.ts';
 import { t } from '../../messages/language.ts';
 import { Amounts } from '../../ui/band.tsx';

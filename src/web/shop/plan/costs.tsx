@@ -1,5 +1,5 @@
-import { isMinor } from '../../../plan/expected/notes.ts';
-import { toYearCosts } from '../../../plan/expected/year-costs.ts';
+import { isMinor } from '../../../insurance/rules/expected/notes.ts';
+import { toYearCosts } from '../../../insurance/rules/expected/year-costs.ts';
 import type { Plan } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { say, t } from '../../messages/language.ts';

@@ -1,8 +1,8 @@
 /** The main amounts of a plan. Its page, a comparison and the workbook show the same ones. */
 
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
-import { lacksSpecialtyDrug, toWholeWorstCase } from '../../../plan/drugs/notes.ts';
-import { toYearCosts } from '../../../plan/expected/year-costs.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import { lacksSpecialtyDrug, toWholeWorstCase } from '../../../insurance/rules/drugs/notes.ts';
+import { toYearCosts } from '../../../insurance/rules/expected/year-costs.ts';
 import { findKind } from '../../../plan/kind.ts';
 import type { Plan, Quote, QuoteItem } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';

@@ -1,9 +1,9 @@
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
-import { lacksSpecialtyDrug } from '../../../plan/drugs/notes.ts';
-import { toYearCosts } from '../../../plan/expected/year-costs.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import { lacksSpecialtyDrug } from '../../../insurance/rules/drugs/notes.ts';
+import { toYearCosts } from '../../../insurance/rules/expected/year-costs.ts';
+import { splitName } from '../../../insurance/rules/plan-name.ts';
 import { nameIssuer, toPriorYearId, toShownId } from '../../../plan/id.ts';
 import { findKind } from '../../../plan/kind.ts';
-import { splitName } from '../../../plan/plan-name.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { hideVariant, isQuoted, type Query } from '../../address/query.ts';
 import { listPlans, useLoaded } from '../../api.ts';

@@ -1,4 +1,9 @@
-import { findOutside, isImportant, listServices, type Service } from '../../../plan/care/benefits.ts';
+import {
+  findOutside,
+  isImportant,
+  listServices,
+  type Service,
+} from '../../../insurance/rules/care/benefits.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { say, t } from '../../messages/language.ts';
 import { GlossaryButton, Term, toPriceTerm } from '../../ui/glossary.tsx';

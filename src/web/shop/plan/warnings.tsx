@@ -1,4 +1,4 @@
-import { isMinor } from '../../../plan/expected/notes.ts';
+import { isMinor } from '../../../insurance/rules/expected/notes.ts';
 import { isYes } from '../../../plan/kind.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { Note } from '../../ui/note.tsx';

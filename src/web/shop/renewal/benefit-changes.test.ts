@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
-import { writeLine } from '../../../plan/document/describe.ts';
-import { makePlan } from '../../../plan/market.fixture.ts';
+import { writeLine } from '../../../insurance/rules/document/describe.ts';
+import { makePlan } from '../../../insurance/rules/market.fixture.ts';
 import { listBenefitChanges } from './benefit-changes.ts';
 
 const visit = { code: 'primary-care', name: 'Primary care', covered: true, deductibleApplies: 'no' };

@@ -1,6 +1,6 @@
-import { listServices, type Service } from '../../../plan/care/benefits.ts';
-import { toMoney } from '../../../plan/care/cost-sharing.ts';
-import type { ChangeLine } from '../../../plan/document/describe.ts';
+import { listServices, type Service } from '../../../insurance/rules/care/benefits.ts';
+import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
+import type { ChangeLine } from '../../../insurance/rules/document/describe.ts';
 import { isYes } from '../../../plan/kind.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { say, t } from '../../messages/language.ts';

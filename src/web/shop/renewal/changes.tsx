@@ -1,6 +1,6 @@
-import { isDrugNote } from '../../../plan/drugs/notes.ts';
+import { isDrugNote } from '../../../insurance/rules/drugs/notes.ts';
+import type { RenewalQuote } from '../../../insurance/rules/renewal/conclusion.ts';
 import { findKind } from '../../../plan/kind.ts';
-import type { RenewalQuote } from '../../../plan/renewal/conclusion.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { useLoaded } from '../../api.ts';
 import { say, t } from '../../messages/language.ts';

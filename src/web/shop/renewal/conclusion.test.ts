@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
-import { findQuoteCalendar } from '../../../plan/enrollment/quote-calendar.ts';
-import { askRenewal, plan } from '../../../plan/renewal/renewal.fixture.ts';
+import { findQuoteCalendar } from '../../../insurance/rules/enrollment/quote-calendar.ts';
+import { askRenewal, plan } from '../../../insurance/rules/renewal/renewal.fixture.ts';
 import { concludeRenewal } from './conclusion.ts';
 import { toRenewing } from './renewing.ts';
 

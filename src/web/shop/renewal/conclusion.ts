@@ -1,8 +1,8 @@
 /** A renewal's conclusion in two sentences for the shopper. */
 
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
-import { isClosed } from '../../../plan/enrollment/calendar.ts';
-import { toYear } from '../../../plan/enrollment/days.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import { isClosed } from '../../../insurance/rules/enrollment/calendar.ts';
+import { toYear } from '../../../insurance/rules/enrollment/days.ts';
 import { say, t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
 import { describePremium, describeSaving, describeStaying } from '../../ui/advice.ts';

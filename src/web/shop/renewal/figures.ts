@@ -1,5 +1,5 @@
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
-import { fromCents, toCents } from '../../../plan/money.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import { fromCents, toCents } from '../../../insurance/rules/money.ts';
 import type { Renewal } from '../../../plan/types.ts';
 import { t } from '../../messages/language.ts';
 import type { Figure } from '../../ui/figures.tsx';

@@ -1,7 +1,7 @@
 /** What a renewing shopper has to know before and after looking at the plans. */
 
-import { toYear } from '../../../plan/enrollment/days.ts';
-import { losesPlan } from '../../../plan/renewal/switching.ts';
+import { toYear } from '../../../insurance/rules/enrollment/days.ts';
+import { losesPlan } from '../../../insurance/rules/renewal/switching.ts';
 import type { QuoteItem } from '../../../plan/types.ts';
 import { t } from '../../messages/language.ts';
 import { findExchange } from '../../ui/exchange.ts';

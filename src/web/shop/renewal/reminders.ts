@@ -1,7 +1,7 @@
 /** What a renewing shopper should know after looking at the plans. */
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
-import type { Change } from '../../../plan/renewal/conclusion.ts';
-import { losesPlan } from '../../../plan/renewal/switching.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import type { Change } from '../../../insurance/rules/renewal/conclusion.ts';
+import { losesPlan } from '../../../insurance/rules/renewal/switching.ts';
 import { say, t } from '../../messages/language.ts';
 import { describeLevel } from '../../messages/levels.ts';
 import { describeLoss, describeSaving } from '../../ui/advice.ts';

@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
-import { toDollars } from '../../../plan/care/cost-sharing.ts';
+import { toDollars } from '../../../insurance/rules/care/cost-sharing.ts';
+import { splitName } from '../../../insurance/rules/plan-name.ts';
 import { toShownId } from '../../../plan/id.ts';
 import { toMetal } from '../../../plan/kind.ts';
-import { splitName } from '../../../plan/plan-name.ts';
 import type { QuoteItem } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { t } from '../../messages/language.ts';

@@ -1,6 +1,6 @@
-import type { Calendar } from '../../../plan/enrollment/calendar.ts';
-import type { PolicyQuote } from '../../../plan/quote/policy.ts';
-import { type Conclusion, conclude, type RenewalQuote } from '../../../plan/renewal/conclusion.ts';
+import type { Calendar } from '../../../insurance/rules/enrollment/calendar.ts';
+import type { PolicyQuote } from '../../../insurance/rules/quote/policy.ts';
+import { type Conclusion, conclude, type RenewalQuote } from '../../../insurance/rules/renewal/conclusion.ts';
 import type { QuoteItem, QuoteRequest } from '../../../plan/types.ts';
 
 /** All that the band and the card say about a renewal. */

@@ -1,12 +1,12 @@
+import type { Send } from '../../../insurance/plan-files/change-sets/history.ts';
+import { type MarketName, toMarketPath } from '../../../insurance/plan-files/declarations.ts';
+import type { ReviewStore } from '../../../insurance/plan-files/review/review-plan.ts';
+import { Revisions, toPlanPath } from '../../../insurance/plan-files/revisions.ts';
 import { canonical } from '../../../json/canonical.ts';
 import { describeProblem, readReason } from '../../../lib/describe-problem.ts';
 import { ExplainedError } from '../../../lib/explained-error.ts';
 import { fetchWithRetries } from '../../../lib/fetch-with-retries.ts';
 import type { Plan } from '../../../plan/types.ts';
-import type { Send } from '../../../plan-files/change-sets/history.ts';
-import { type MarketName, toMarketPath } from '../../../plan-files/declarations.ts';
-import type { ReviewStore } from '../../../plan-files/review/review-plan.ts';
-import { Revisions, toPlanPath } from '../../../plan-files/revisions.ts';
 import type { components } from '../../../routes/generated/types.ts';
 import { type Claims, readClaims } from '../../claims.ts';
 

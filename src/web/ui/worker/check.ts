@@ -1,9 +1,9 @@
-import { describeDeclaration } from '../../../plan-files/declarations.ts';
-import { openJson } from '../../../plan-files/json/open-json.ts';
-import { openFiles, type PlanFiles } from '../../../plan-files/layouts.ts';
-import { type Review, type ReviewOptions, reviewFiles } from '../../../plan-files/review/review.ts';
+import { describeDeclaration } from '../../../insurance/plan-files/declarations.ts';
+import { openJson } from '../../../insurance/plan-files/json/open-json.ts';
+import { openFiles, type PlanFiles } from '../../../insurance/plan-files/layouts.ts';
+import { type Review, type ReviewOptions, reviewFiles } from '../../../insurance/plan-files/review/review.ts';
+import { describe } from '../../../insurance/sheets/unreadable.ts';
 import type { components } from '../../../routes/generated/types.ts';
-import { describe } from '../../../sheets/unreadable.ts';
 import { findOrg } from '../find-org.ts';
 import { type FilesApi, SinglePlans } from './api.ts';
 import { compareMarkets } from './markets.ts';

@@ -1,9 +1,10 @@
 /** The one workbook of plans, which `check.ts` reads back. */
+
+import { type PlanAtRevision, PlanTable } from '../../../insurance/plan-files/table/plan-table.ts';
+import { listSiblingIds } from '../../../insurance/rules/checks/variants.ts';
 import { count } from '../../../lib/count.ts';
 import { ExplainedError } from '../../../lib/explained-error.ts';
 import { inGroups } from '../../../lib/groups.ts';
-import { listSiblingIds } from '../../../plan/checks/variants.ts';
-import { type PlanAtRevision, PlanTable } from '../../../plan-files/table/plan-table.ts';
 import type { components } from '../../../routes/generated/types.ts';
 import { type FilesApi, toRevision } from './api.ts';
 

@@ -1,10 +1,10 @@
-import { canonical } from '../../../json/canonical.ts';
 import {
   type Declaration,
   type MarketDeclaration,
   toMarketPath,
   toSourceWithdrawal,
-} from '../../../plan-files/declarations.ts';
+} from '../../../insurance/plan-files/declarations.ts';
+import { canonical } from '../../../json/canonical.ts';
 import type { FilesApi } from './api.ts';
 import type { MarketWrites } from './writes.ts';
 

@@ -1,14 +1,14 @@
 /** The worker that converts files, so that the page stays responsive. Its bundle is loaded on first use. */
 
+import { type Book, readBook } from '../../../insurance/people-files/book/read-book.ts';
+import type { Corrections } from '../../../insurance/people-files/census/open-census.ts';
+import { type Census, readCensus } from '../../../insurance/people-files/census/read-census.ts';
+import { type Review, ReviewError } from '../../../insurance/people-files/census/review.ts';
+import type { Terms } from '../../../insurance/people-files/census/terms.ts';
+import type { Sheet } from '../../../insurance/sheets/sheet.ts';
+import { writeWorkbook } from '../../../insurance/sheets/write-workbook.ts';
 import { toReason } from '../../../lib/error-reason.ts';
 import { ExplainedError } from '../../../lib/explained-error.ts';
-import { type Book, readBook } from '../../../people-files/book/read-book.ts';
-import type { Corrections } from '../../../people-files/census/open-census.ts';
-import { type Census, readCensus } from '../../../people-files/census/read-census.ts';
-import { type Review, ReviewError } from '../../../people-files/census/review.ts';
-import type { Terms } from '../../../people-files/census/terms.ts';
-import type { Sheet } from '../../../sheets/sheet.ts';
-import { writeWorkbook } from '../../../sheets/write-workbook.ts';
 import { FilesApi, SignedOutError } from './api.ts';
 import { type Checked, type CheckRules, check } from './check.ts';
 import { type Downloaded, download } from './download.ts';

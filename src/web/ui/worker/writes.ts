@@ -1,11 +1,12 @@
 /** Applies a review as one change set, in transactions that keep a plan's variants together, and undoes it. */
+
+import { describeConflict } from '../../../insurance/plan-files/change-sets/describe.ts';
+import { listWrites, type Send, toFailure } from '../../../insurance/plan-files/change-sets/history.ts';
+import { newId, toChangeHeaders } from '../../../insurance/plan-files/change-sets/names.ts';
+import { Undo, type UndoResult } from '../../../insurance/plan-files/change-sets/undo.ts';
+import { type Declaration, settle, toMarketPath } from '../../../insurance/plan-files/declarations.ts';
+import type { PlanWrites } from '../../../insurance/plan-files/review/review.ts';
 import { toShownId } from '../../../plan/id.ts';
-import { describeConflict } from '../../../plan-files/change-sets/describe.ts';
-import { listWrites, type Send, toFailure } from '../../../plan-files/change-sets/history.ts';
-import { newId, toChangeHeaders } from '../../../plan-files/change-sets/names.ts';
-import { Undo, type UndoResult } from '../../../plan-files/change-sets/undo.ts';
-import { type Declaration, settle, toMarketPath } from '../../../plan-files/declarations.ts';
-import type { PlanWrites } from '../../../plan-files/review/review.ts';
 import type { components } from '../../../routes/generated/types.ts';
 
 type Schemas = components['schemas'];

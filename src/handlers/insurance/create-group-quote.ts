@@ -1,0 +1,24 @@
+import { quoteGroup } from '../../insurance/quoting/group.ts';
+import { stringifyInSteps } from '../../json/stringify-in-steps.ts';
+import { inTurns } from '../../lib/in-turns.ts';
+import { Json } from '../../routes/answer.ts';
+import type { Handlers } from '../../routes/generated/handlers.ts';
+import type { components } from '../../routes/generated/types.ts';
+import type { Context } from '../context.ts';
+import { acquireSlot } from '../limits.ts';
+import { decodeChangeToken } from '../revision-names.ts';
+import { chooseOrg } from './markets.ts';
+
+/** `POST /v1/group-quotes`. The engines learn only the counties and the year. */
+export const createGroupQuote: Handlers<Context>['createGroupQuote'] = async (request, context) => {
+  const { body, headers, principal, signal } = request;
+  const org = chooseOrg(context, principal, body.org);
+  using _slot = acquireSlot(context, 'searches', request);
+  const reader = await context.markets.open(org, decodeChangeToken(headers['change-token']), request);
+  const text = await inTurns(stringifyInSteps(await quoteGroup(reader.toMarkets(org), body)), signal);
+  return {
+    status: 200,
+    headers: { 'cache-control': 'no-store' },
+    body: new Json<components['schemas']['GroupQuote']>(text),
+  };
+};

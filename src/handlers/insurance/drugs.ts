@@ -1,0 +1,61 @@
+import { noDrugNames } from '../../insurance/quoting/refusals.ts';
+import { findListFaults } from '../../insurance/rules/drugs/lists.ts';
+import { acceptsGzip } from '../../lib/accept-encoding.ts';
+import { weighDocument } from '../../limits/weights.ts';
+import { Json, problem } from '../../routes/answer.ts';
+import type { Handlers } from '../../routes/generated/handlers.ts';
+import { readDrugLists, writeDrugLists, writeDrugNames } from '../../store/drugs.ts';
+import type { Context } from '../context.ts';
+import { acquireSlot } from '../limits.ts';
+import { entityTag, evaluate } from '../revision-names.ts';
+import { chooseOrg } from './markets.ts';
+
+/** `GET` and `HEAD /v1/markets/{state}/{planYear}/drug-lists/{issuerId}` */
+export const getDrugLists: Handlers<Context>['getDrugLists'] = async (request, context) => {
+  const { params, query, principal } = request;
+  const org = chooseOrg(context, principal, query.org);
+  using _slot = acquireSlot(context, 'searches', request);
+  const json = await readDrugLists(context.store, { ...params, org }, params.issuerId);
+  if (json !== undefined) return { status: 200, headers: {}, body: new Json<never>(json) };
+  return problem('not-found', { detail: 'This insurer has no drug lists in this state and plan year.' });
+};
+
+/** `PUT /v1/markets/{state}/{planYear}/drug-lists/{issuerId}` */
+export const replaceDrugLists: Handlers<Context>['replaceDrugLists'] = async (request, context) => {
+  const { params, query, principal, body } = request;
+  const org = chooseOrg(context, principal, query.org);
+  const errors = findListFaults(body, params.issuerId, params.state);
+  if (errors.length > 0)
+    return problem('invalid-body', { detail: 'Fix the problems listed in `errors`.', errors });
+  const token = await writeDrugLists(context.store, { ...params, org }, params.issuerId, body);
+  context.markets.noteDeclaration(org, token);
+  return { status: 204, headers: { 'change-token': token } };
+};
+
+/** `GET` and `HEAD /v1/drug-names` */
+export const getDrugNames: Handlers<Context>['getDrugNames'] = async (request, context) => {
+  const org = chooseOrg(context, request.principal, request.query.org);
+  const slot = () => acquireSlot(context, 'searches', request);
+  const { document } = await (await context.markets.open(org, undefined, request, slot)).drugNames(org);
+  if (document === undefined) return problem('not-found', { detail: noDrugNames });
+  const { json, gzipped, digest } = document;
+  const isGzipped = acceptsGzip(request.headers['accept-encoding']);
+  const headers = {
+    // RFC 9110 §8.8.3.3: each coding has its own strong tag.
+    etag: entityTag(isGzipped ? `${digest}-gzip` : digest),
+    'cache-control': 'private, no-cache',
+    vary: 'Accept-Encoding',
+  } as const;
+  if (evaluate(request.headers, digest) === 'not-modified') return { status: 304, headers };
+  request.principal.surcharge?.(weighDocument((isGzipped ? gzipped : json).length));
+  if (!isGzipped) return { status: 200, headers, body: new Json<never>(json) };
+  return { status: 200, headers: { ...headers, 'content-encoding': 'gzip' }, body: new Json<never>(gzipped) };
+};
+
+/** `PUT /v1/drug-names` */
+export const replaceDrugNames: Handlers<Context>['replaceDrugNames'] = async (request, context) => {
+  const org = chooseOrg(context, request.principal, request.query.org);
+  const token = await writeDrugNames(context.store, org, request.body);
+  context.markets.noteDeclaration(org, token);
+  return { status: 204, headers: { 'change-token': token } };
+};

@@ -1,0 +1,36 @@
+import type { Principal } from '../../auth/principal.ts';
+import { foreignOrg } from '../../insurance/quoting/refusals.ts';
+import { Failure } from '../../lib/failure.ts';
+import { problem } from '../../routes/answer.ts';
+import type { Handlers } from '../../routes/generated/handlers.ts';
+import { readDeclaration, writeDeclaration } from '../../store/markets.ts';
+import { mayRead } from '../../store/reads.ts';
+import { type Context, toCaller } from '../context.ts';
+
+/** `GET` and `HEAD /v1/markets/{state}/{planYear}` */
+export const getMarket: Handlers<Context>['getMarket'] = async ({ params, query, principal }, context) => {
+  const org = chooseOrg(context, principal, query.org);
+  const { optionalPlans, ...parts } = await readDeclaration(context.store, { ...params, org });
+  // Clients generated from an earlier contract may reject a property that they do not know.
+  const body = { ...parts, ...(query.hasOptionalPlans && optionalPlans && { optionalPlans }) };
+  if (Object.keys(body).length > 0) return { status: 200, headers: {}, body };
+  return problem('not-found', { detail: 'Nothing is declared for this state and plan year.' });
+};
+
+/** `PATCH /v1/markets/{state}/{planYear}` */
+export const declareMarket: Handlers<Context>['declareMarket'] = async (request, context) => {
+  const { params, query, principal, body } = request;
+  const org = chooseOrg(context, principal, query.org);
+  const token = await writeDeclaration(context.store, { ...params, org }, body);
+  context.markets.noteDeclaration(org, token);
+  return { status: 204, headers: { 'change-token': token } };
+};
+
+export function chooseOrg(context: Context, principal: Principal, named: string | undefined): string {
+  const caller = toCaller(context, principal);
+  const org = named ?? caller.org;
+  if (org === undefined)
+    throw new Failure('malformed-parameter', 'The token names no organization. Add org.');
+  if (!mayRead(caller, org)) throw foreignOrg();
+  return org;
+}

@@ -1,0 +1,45 @@
+/** A client's policy for the new year, in words. */
+import { count } from '../../../lib/count.ts';
+import { toLongDay } from '../../../lib/days.ts';
+import { toDollars } from '../../rules/care/cost-sharing.ts';
+import { splitName } from '../../rules/plan-name.ts';
+import type { Lines } from '../../rules/renewal/conclusion-words.ts';
+import type { NewPolicy } from './client.ts';
+
+function namePolicy({ planName, planId, insurer = '' }: NewPolicy): string {
+  const name = planName ? splitName(planName)[0] : planId || 'a plan';
+  const [brand = ''] = insurer.toLowerCase().split(' ');
+  return name.toLowerCase().includes(brand) ? name : `${name} from ${insurer}`;
+}
+
+/** Returns what is left to do about an active policy. */
+function listLooseEnds({ isUnpaid, missingPeople }: NewPolicy): string[] {
+  return [
+    isUnpaid && 'A premium is unpaid: they must pay it to be covered.',
+    missingPeople &&
+      `${count(missingPeople, 'person on the current plan is', 'people on the current plan are')} not on the new one.`,
+  ].flatMap((text) => text || []);
+}
+
+export function describeAutoRenewed(policy: NewPolicy): string {
+  const renewed = policy.isAutomatic ? 'Renewed' : 'Probably renewed';
+  return [`${renewed} automatically into ${namePolicy(policy)}.`, ...listLooseEnds(policy)].join(' ');
+}
+
+export function describeEnrolled(policy: NewPolicy): Lines {
+  const { start, netPremium } = policy;
+  const terms = [
+    netPremium !== undefined && `${toDollars(netPremium)} a month`,
+    start !== undefined && `from ${toLongDay(start)}`,
+  ].filter(Boolean);
+  const gap = start !== undefined && !start.endsWith('-01-01') && 'Check their coverage until then.';
+  return {
+    title: `Enrolled in ${namePolicy(policy)}.`,
+    text: [terms.length > 0 && `${terms.join(', ').replace(/^f/, 'F')}.`, gap, ...listLooseEnds(policy)]
+      .filter(Boolean)
+      .join(' '),
+  };
+}
+
+export const describeCanceled = (policy: NewPolicy): string =>
+  `Their enrollment in ${namePolicy(policy)} was canceled.`;

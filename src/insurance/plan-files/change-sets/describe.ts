@@ -1,0 +1,50 @@
+/** Words change sets and their undos, for the terminal and the page. */
+import { count } from '../../../lib/count.ts';
+import { isCmsImport } from '../revisions.ts';
+import type { ChangeSet, Written } from './history.ts';
+import type { Conflict, UndoResult } from './undo.ts';
+
+const number = (value: number) => value.toLocaleString('en-US');
+
+/** Such as `2 created, 1,200 changed`. */
+export function describeCounts(set: Pick<ChangeSet, 'created' | 'changed' | 'deleted'>): string {
+  return (['created', 'changed', 'deleted'] as const)
+    .flatMap((kind) => (set[kind] === 0 ? [] : `${number(set[kind])} ${kind}`))
+    .join(', ');
+}
+
+export const countUndone = ({ reverted, restored, deleted }: UndoResult): number =>
+  reverted + restored + deleted;
+
+const variants = (value: number) => count(value, 'plan variant');
+
+/** Returns the sentences that say what an undo has done or, after a dry run, would do. */
+export function describeUndo(result: UndoResult, isDryRun: boolean): string[] {
+  const { reverted, restored, deleted, unchanged, left, conflicts } = result;
+  const actions = [
+    [reverted, isDryRun ? 'revert' : 'reverted'],
+    [restored, isDryRun ? 'restore' : 'restored'],
+    [deleted, isDryRun ? 'delete' : 'deleted'],
+  ] as const;
+  const done = actions.flatMap(([value, verb]) => (value === 0 ? [] : `${verb} ${variants(value)}`));
+  const list = new Intl.ListFormat('en-US').format(done);
+  const nothing = isDryRun ? 'The undo would change nothing.' : 'The undo changed nothing.';
+  const kept = `${count(conflicts.length, 'plan')} cannot be undone, and ${conflicts.length === 1 ? 'stays as it is' : 'stay as they are'} in all variants.`;
+  return [
+    done.length === 0 ? nothing : `The undo ${isDryRun ? 'would ' : ''}${list}.`,
+    unchanged > 0 && `${variants(unchanged)} had been undone already.`,
+    conflicts.length > 0 && kept,
+    left > 0 && `It stopped with ${variants(left)} left.`,
+  ].filter((line) => line !== false);
+}
+
+export const describeConflict = ({ reason, isPartlyUndone }: Conflict): string =>
+  isPartlyUndone ? `${reason} Only its newer writes are undone.` : reason;
+
+/** Returns what an undo of these writes leaves as it is. */
+export const listCaveats = (writes: readonly Written[]): string[] =>
+  writes.some(isCmsImport)
+    ? [
+        'An undo restores only plans. The markets keep the renewals and ZIP codes of the import, and name no source until the right files are imported. If the import was interrupted, they also have no tax credits until then.',
+      ]
+    : [];

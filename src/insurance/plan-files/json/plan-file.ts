@@ -1,0 +1,129 @@
+import { type Line, readLines } from '../../../json/lines.ts';
+import { ExplainedError } from '../../../lib/explained-error.ts';
+import { type Chunks, peek, toStream, toUtf8 } from '../../sheets/decode.ts';
+import { splitJson } from './split-json.ts';
+
+/** How much of a file may show how its plans are written. */
+const maxBeginning = 1_048_576;
+const comma = 0x2c;
+const isBlank = (byte: number): boolean => ' \t\r'.includes(String.fromCharCode(byte));
+/** Also removes a byte order mark. */
+const toText = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
+
+/** The plans of a file, as lines that the API accepts. */
+export class PlanFile {
+  readonly #source: Chunks;
+  readonly #offset: number;
+  readonly #maxBytes: number;
+  /** How much of the file has been read. */
+  readBytes = 0;
+  #lastMark: { readonly complete?: boolean } | undefined;
+
+  /**
+   * @param offset the `end` of the line after which to continue, in a file with the same contents
+   * @param maxBytes of a line; the bytes of longer ones are dropped
+   */
+  constructor(source: Chunks, offset: number, maxBytes: number) {
+    this.#source = source;
+    this.#offset = offset;
+    this.#maxBytes = maxBytes;
+  }
+
+  /** Whether the file is an export with marks that lacks its end. Known when all lines were read. */
+  get isCut(): boolean {
+    return this.#lastMark !== undefined && this.#lastMark.complete !== true;
+  }
+
+  /**
+   * Yields each plan: one line of NDJSON, or one object of a list or of text with line breaks in it, whose `number` then
+   * counts the plans.
+   *
+   * @throws {ExplainedError} if the file does not begin like JSON
+   */
+  async *lines(): AsyncGenerator<Line, void, undefined> {
+    const { beginning, whole } = await peek(
+      toUtf8(this.#count()),
+      (bytes) => bytes.length >= maxBeginning || recognise(toText(bytes)) !== undefined,
+    );
+    const form = recognise(toText(beginning)) ?? recognise(`${toText(beginning)}\n`) ?? 'objects';
+    const rest = skip(whole, this.#offset);
+    const lines =
+      form === 'lines'
+        ? readLines(toStream(rest).getReader(), this.#maxBytes)
+        : splitJson(rest, this.#maxBytes);
+    for await (const line of lines) {
+      const bytes = line.bytes?.at(-1) === comma ? line.bytes.subarray(0, -1) : line.bytes;
+      // A comma on a line of its own leaves a blank line, which the API would not answer.
+      if (bytes?.every(isBlank)) continue;
+      if (!this.#isMark(bytes)) yield { ...line, bytes };
+    }
+  }
+
+  async *#count(): Chunks {
+    for await (const chunk of this.#source) {
+      this.readBytes += chunk.length;
+      yield chunk;
+    }
+  }
+
+  /** Exports write a mark exactly so. */
+  #isMark(bytes: Uint8Array | undefined): boolean {
+    if (bytes === undefined || !startsWith(bytes, markStart)) return false;
+    this.#lastMark = JSON.parse(toText(bytes));
+    return true;
+  }
+}
+
+const markStart = new TextEncoder().encode('{"token":"');
+
+function startsWith(bytes: Uint8Array, start: Uint8Array): boolean {
+  return start.every((byte, index) => bytes[index] === byte);
+}
+
+/**
+ * Returns whether each plan is on a line of its own, or an object anywhere in the text. Undefined if the beginning is too
+ * short to tell.
+ *
+ * @throws {ExplainedError} if it is not JSON
+ */
+function recognise(beginning: string): 'lines' | 'objects' | undefined {
+  const text = beginning.trimStart();
+  if (text.startsWith('[')) return 'objects';
+  const end = text.indexOf('\n');
+  if (end === -1) return undefined;
+  const first = text.slice(0, end).trimEnd();
+  if (!text.startsWith('{')) throw notJson(first);
+  if (isJson(first.replace(/,$/, ''))) return 'lines';
+  const next = text.slice(end).trimStart();
+  if (next === '') return undefined;
+  // In NDJSON whose first line is damaged, the next one begins a plan, too.
+  return next.startsWith('{') ? 'lines' : 'objects';
+}
+
+export class NotJsonError extends ExplainedError {}
+
+function notJson(first: string): NotJsonError {
+  const isTable = /[,;\t]/.test(first) && !first.startsWith('<');
+  return new NotJsonError(
+    isTable
+      ? 'The text looks like a table (CSV). Pass its file name instead of using standard input.'
+      : 'The file does not begin with a JSON object or list. Convert it to JSON, with plans as in the example of POST /v1/plans.',
+  );
+}
+
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+async function* skip(source: Chunks, count: number): Chunks {
+  let left = count;
+  for await (const chunk of source) {
+    if (left < chunk.length) yield chunk.subarray(left);
+    left = Math.max(left - chunk.length, 0);
+  }
+}

@@ -1,0 +1,192 @@
+/** Says all that files would do before anything is written: plan by plan, with findings and the effect on tax credits. */
+
+import { listVariantIds } from '../../../plan/id.ts';
+import { countsTowardBenchmark, findKind } from '../../../plan/kind.ts';
+import type { components } from '../../../routes/generated/types.ts';
+import type { CreditEffect } from '../../rules/checks/credit-effect.ts';
+import { listSides } from '../../rules/checks/plan-change.ts';
+import { listSiblingIds } from '../../rules/checks/variants.ts';
+import type { UnreadableCell } from '../../sheets/row.ts';
+import { type Decision, isWritten, type Rules } from '../decision.ts';
+import type { Declaration, MarketName } from '../declarations.ts';
+import type { Difference } from '../landscape/check.ts';
+import type { PlanFiles } from '../layouts.ts';
+import { cmsReason } from '../revisions.ts';
+import type { StatedPlan } from '../stated-plan.ts';
+import { readSteps, type StepOptions } from '../steps.ts';
+import type { VariantChange } from './follow.ts';
+import { park } from './park.ts';
+import { declareComplete, reviewCredits } from './review-markets.ts';
+import { type Decided, type ReviewedPlan, type ReviewStore, reviewPlan } from './review-plan.ts';
+
+export interface ReviewOptions extends Pick<StepOptions, 'org' | 'scope' | 'isConfirmed'> {
+  readonly stored: ReviewStore;
+  readonly rules: Rules;
+  /** The markets to declare complete with the plans that they will then have. */
+  readonly completes: readonly Omit<MarketName, 'org'>[];
+  /** Called with the number of variants that were read so far. */
+  readonly onProgress: (count: number) => void;
+}
+
+/** The writes of one plan's variants, which belong in one transaction. */
+export interface PlanWrites {
+  readonly name: string;
+  readonly org: string;
+  readonly objectIds: readonly string[];
+  /** The characters of its variants, each in the longer of its two versions. */
+  readonly length: number;
+  readonly read: () => Promise<components['schemas']['TransactionWrite'][]>;
+}
+
+export interface Review {
+  /** Those that change, or differ from the files. */
+  readonly plans: readonly ReviewedPlan[];
+  /** How many plans are stored as the files have them. */
+  readonly matching: number;
+  readonly cells: readonly UnreadableCell[];
+  /** Why nothing can be imported until somebody says whether the files are an extract. */
+  readonly refusal: string | undefined;
+  /** What is missing from the result. */
+  readonly gaps: readonly string[];
+  /** Where the plans would differ from the landscape file. */
+  readonly differences: readonly Difference[];
+  readonly notes: readonly string[];
+  readonly credits: CreditEffect;
+  /** The markets that could be declared complete, and need that for a tax credit. */
+  readonly undeclared: readonly MarketName[];
+  readonly writes: readonly PlanWrites[];
+  /** To be sent before the plans. */
+  readonly withdrawals: readonly Declaration[];
+  /** To be sent after them. */
+  readonly declarations: readonly Declaration[];
+}
+
+/** @param files undefined if markets are only declared */
+export async function reviewFiles(files: PlanFiles | undefined, options: ReviewOptions): Promise<Review> {
+  const { org, stored, completes } = options;
+  const { byPlan, withdrawals, declarations, gaps, notes, ...read } = await decideFiles(files, options);
+  const plans: ReviewedPlan[] = [];
+  const writes: PlanWrites[] = [];
+  const benchmarkChanges: VariantChange[] = [];
+  let lacksPlans = gaps.length > 0;
+  for (const variants of read.refusal === undefined ? byPlan.values() : []) {
+    const decided = await Promise.all(variants.map((readDecided) => readDecided()));
+    const { plan, written } = await reviewPlan(decided, stored);
+    if (written.length + plan.notes.length > 0 || decided.some(({ kind }) => kind === 'invalid'))
+      plans.push(plan);
+    if (written.length > 0) writes.push(toWrites(plan, written));
+    else lacksPlans ||= decided.some(({ kind }) => kind === 'new' || kind === 'invalid');
+    benchmarkChanges.push(...written.filter(isAboutBenchmark));
+  }
+  for (const market of completes) {
+    const declaration = lacksPlans
+      ? undefined
+      : await declareComplete(stored, { org, ...market }, benchmarkChanges);
+    const reason = lacksPlans
+      ? 'a part of the file cannot be imported'
+      : 'it has no silver plan on the exchange';
+    if (declaration !== undefined) declarations.push(declaration);
+    else gaps.push(`${market.state} ${market.planYear} cannot be declared complete, because ${reason}.`);
+  }
+  const { effect, undeclared } = await reviewCredits(stored, benchmarkChanges, declarations);
+  const isFromCms = files?.reason === cmsReason;
+  return {
+    ...read,
+    plans,
+    matching: read.refusal === undefined ? byPlan.size - plans.length : 0,
+    gaps,
+    notes,
+    credits: effect,
+    undeclared: isFromCms || lacksPlans ? [] : undeclared,
+    writes,
+    withdrawals: isFromCms ? withdrawals : await keepChecks(writes.length > 0 ? withdrawals : [], stored),
+    declarations,
+  };
+}
+
+const isAboutBenchmark = (change: VariantChange): boolean =>
+  listSides(change).some((plan) => countsTowardBenchmark(findKind(plan)));
+
+/** A market that was checked against the landscape file keeps that result, and its quotes say themselves what was edited. */
+async function keepChecks(withdrawals: readonly Declaration[], stored: ReviewStore): Promise<Declaration[]> {
+  const unchecked: Declaration[] = [];
+  for (const withdrawal of withdrawals) {
+    const { sources = [] } = (await stored.readDeclaration(withdrawal.market)) ?? {};
+    if (sources.every(({ source }) => source.landscape === 'unchecked')) unchecked.push(withdrawal);
+  }
+  return unchecked;
+}
+
+/** Reads the files to their end, because a plan's variants can be anywhere in them. */
+async function decideFiles(files: PlanFiles | undefined, options: ReviewOptions) {
+  const stated = new Map<string, StatedPlan>();
+  const byPlan = new Map<string, (() => Promise<Decided>)[]>();
+  const cells: UnreadableCell[] = [];
+  const texts = { gap: new Set<string>(), note: new Set<string>() };
+  const markets = { withdrawal: [] as Declaration[], declaration: [] as Declaration[] };
+  const differences: Difference[] = [];
+  let count = 0;
+  let refusal: string | undefined;
+  for await (const step of files
+    ? readSteps(noteStated(files, stated), { ...options, isReviewed: true })
+    : []) {
+    if (step.kind === 'cell') cells.push(step.cell);
+    else if (step.kind === 'gap' || step.kind === 'note') texts[step.kind].add(step.text);
+    else if (step.kind === 'difference') differences.push(step);
+    else if (step.kind === 'refusal') refusal = step.text;
+    else if (step.kind !== 'decision') markets[step.kind].push(step.declaration);
+    else {
+      const { decision } = step;
+      const key = toPlanId(decision);
+      cells.push(...decision.cells);
+      byPlan.set(key, [...(byPlan.get(key) ?? []), parkDecision(decision, stated.get(decision.objectId))]);
+      options.onProgress(++count);
+    }
+  }
+  const { withdrawal: withdrawals, declaration: declarations } = markets;
+  const [gaps, notes] = [[...texts.gap], [...texts.note]];
+  return { byPlan, cells, gaps, notes, differences, refusal, withdrawals, declarations };
+}
+
+const noteStated = (files: PlanFiles, stated: Map<string, StatedPlan>): PlanFiles => ({
+  ...files,
+  async *read(options) {
+    for await (const item of files.read(options)) {
+      if (item.kind === 'plan' && !item.plan.isPublished) stated.set(item.plan.objectId, item.plan);
+      yield item;
+    }
+  },
+});
+
+/** Returns what only the variants of one plan have in common. */
+function toPlanId({ objectId, plan, former }: Decision): string {
+  const hasVariants = listSiblingIds(plan ?? former ?? { objectId }).length > 0;
+  return hasVariants ? listVariantIds(objectId).join() : objectId;
+}
+
+function parkDecision(decision: Decision, stated: StatedPlan | undefined): () => Promise<Decided> {
+  const { plan, former, ...outline } = decision;
+  const name = (plan ?? former)?.planName;
+  // A plan that is not written is read again if its other variants change.
+  const read = isWritten(decision) ? park(decision) : async () => outline;
+  return async () => ({ ...(await read()), name, stated });
+}
+
+function toWrites({ name }: ReviewedPlan, written: readonly VariantChange[]): PlanWrites {
+  const lengths = written.map((change) =>
+    Math.max(...listSides(change).map((plan) => JSON.stringify(plan).length)),
+  );
+  return {
+    name,
+    org: written.flatMap(listSides)[0]?._org ?? '',
+    objectIds: written.map(({ objectId }) => objectId),
+    length: lengths.reduce((sum, length) => sum + length),
+    read: park(
+      written.map(({ objectId, revision, after: plan }) =>
+        plan === undefined
+          ? { action: 'delete', objectId, revision }
+          : { action: 'put', objectId, revision, plan },
+      ),
+    ),
+  };
+}

@@ -1,0 +1,46 @@
+import { isEither, type NumberNotation } from '../rules/written-values.ts';
+
+/** How a file writes numbers and days that can be read in two ways. */
+export interface Notation extends NumberNotation {
+  /** Whether `1/4/2026` is in April or in January; undefined if the file has both orders. */
+  readonly order: 'day first' | 'month first' | undefined;
+}
+
+/** The notation of CMS files and US spreadsheets. */
+export const american: Notation = { thousands: ',', order: 'month first' };
+
+/** The notation of numeric cells, as opposed to numbers typed as text. */
+export const exact: Notation = { thousands: 'nothing', order: undefined };
+
+/** Infers a file's notation from its unambiguous cells. */
+export class NotationFinder {
+  readonly #decimals = new Set<string>();
+  readonly #orders = new Set<Notation['order']>();
+
+  /** Records the notation of an unambiguous text, such as `30,50` or `15/4/2026`. */
+  add(text: string): void {
+    const [day, one, other] = /^(\d{1,4})[./-](\d{1,2})[./-]\d{1,4}\b/.exec(text) ?? [];
+    if (day !== undefined) {
+      if (/^\d\d?[/-]/.test(day) && Number(one) > 12) this.#orders.add('day first');
+      else if (Number(other) > 12) this.#orders.add('month first');
+      return;
+    }
+    for (const [number] of text.matchAll(/\d[\d.,]*[.,]\d+/g)) {
+      const [last = ''] = /[.,](?=\d+$)/.exec(number) ?? [];
+      const signs = number.replaceAll(/\d/g, '');
+      const isRepeated = signs.length > 1 && new Set(signs).size === 1;
+      // A single separator before three digits, as in `1,250`, is ambiguous.
+      if (isRepeated) this.#decimals.add(last === ',' ? '.' : ',');
+      else if (signs.length > 1 || !isEither(number)) this.#decimals.add(last);
+    }
+  }
+
+  find(): Notation {
+    const [decimal, isMixed] = this.#decimals;
+    const [order = 'month first', otherOrder] = this.#orders;
+    return {
+      thousands: isMixed !== undefined ? undefined : decimal === ',' ? '.' : ',',
+      order: otherOrder === undefined ? order : undefined,
+    };
+  }
+}

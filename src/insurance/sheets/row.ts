@@ -1,0 +1,208 @@
+/** Reads cells for every file format. A cell has a value, is blank, is a placeholder, or is reported as unreadable. */
+import { type Price, readPrice } from '../rules/care/cost-sharing.ts';
+import { saysNothing } from './cells.ts';
+import { american, exact, type Notation } from './notation.ts';
+
+/**
+ * What a cell says. A text is as somebody typed it. A number was stored as one: `text` writes it with a decimal point
+ * and without thousands separators, as its format shows it where that changes the meaning: `20%`, `00123`. A fault is a
+ * cell without a usable value.
+ */
+export type Cell = string | { readonly kind: 'number' | 'fault'; readonly text: string };
+
+/** Where a row is. `row` counts as a spreadsheet does, from 1; 0 is a stored plan, whose cells are not reported. */
+export interface Place {
+  readonly file: string;
+  /** In a workbook. */
+  readonly sheet?: string | undefined;
+  readonly row: number;
+}
+
+/** Names a table at the beginning of a message. */
+export const nameTable = ({ file, sheet }: Omit<Place, 'row'>): string =>
+  sheet === undefined ? file : `${file}, sheet ${sheet},`;
+
+/** A cell that could not be used. */
+export interface UnreadableCell extends Place {
+  readonly column: string;
+  readonly value: string;
+  /** The insurer's ID for the plan. */
+  readonly plan?: string;
+  /** Default: the value is not in a recognized format. */
+  readonly problem?: string;
+  /** Whether another cell has the value, so that nothing is missing. */
+  readonly isIgnored?: true;
+  /** Whether the value is readable, and would be used if somebody confirmed it. */
+  readonly isImplausible?: true;
+}
+
+/** A row of a file, with the positions of its columns. */
+export interface TableRow {
+  readonly cells: readonly Cell[];
+  readonly columns: ReadonlyMap<string, number>;
+  readonly place: Place;
+  /** How its file writes numbers and dates. Default: US notation. */
+  readonly notation?: Notation | undefined;
+}
+
+/** Parses a cell's trimmed text. Returns undefined if the format is not recognized. */
+export type Parse<Value> = (text: string, notation: Notation) => Value | undefined;
+
+export type Reading<Value> =
+  | { readonly kind: 'value'; readonly value: Value }
+  /** A `placeholder` says that there is no value: `Not Applicable`, `N/A`, `-`. An `unreadable` cell has been reported. */
+  | { readonly kind: 'blank' | 'placeholder' | 'unreadable'; readonly value?: undefined };
+
+interface Found {
+  readonly row: TableRow;
+  readonly cell: Cell;
+}
+
+/** What the rows of a file say about one thing, such as a plan, by the names of their columns. */
+export class Row {
+  readonly #rows: readonly TableRow[];
+  readonly #report: (cell: UnreadableCell) => void;
+  readonly #former: readonly TableRow[];
+  /** Set if there is only one row. CMS files have millions of those, so their cells are not cached. */
+  readonly #only: TableRow | undefined;
+  #found: Map<string, Found | undefined> | undefined;
+  #reported: Set<string> | undefined;
+
+  /** @param former what is already stored, for the columns that the rows do not have */
+  constructor(
+    rows: readonly TableRow[],
+    report: (cell: UnreadableCell) => void,
+    former: readonly TableRow[] = [],
+  ) {
+    this.#rows = rows;
+    this.#report = report;
+    this.#former = former;
+    this.#only = rows.length === 1 && former.length === 0 ? rows[0] : undefined;
+  }
+
+  /** Whether a row has this column, even if it is blank. */
+  has(column: string): boolean {
+    return this.#rows.some(({ columns }) => columns.has(column));
+  }
+
+  /** Returns the trimmed text of a cell, to compare or quote it; empty if there is none. Reports a fault. */
+  text(column: string): string {
+    const cell = this.#find(column)?.cell;
+    if (isFault(cell)) this.unreadable(column);
+    return textOf(cell);
+  }
+
+  #notation(column: string): Notation {
+    const found = this.#find(column);
+    return typeof found?.cell === 'object' ? exact : (found?.row.notation ?? american);
+  }
+
+  /** Whether a cell is blank, or its column is missing. */
+  isBlank(column: string): boolean {
+    return textOf(this.#find(column)?.cell) === '';
+  }
+
+  /** Reads a cell, and reports it if it is unreadable. */
+  cell<Value>(column: string, parse: Parse<Value>): Reading<Value> {
+    const cell = this.#find(column)?.cell;
+    const text = textOf(cell);
+    if (text === '') return { kind: 'blank' };
+    const value = isFault(cell) ? undefined : parse(text, this.#notation(column));
+    if (value !== undefined) return { kind: 'value', value };
+    if (!isFault(cell) && saysNothing(text)) return { kind: 'placeholder' };
+    this.unreadable(column);
+    return { kind: 'unreadable' };
+  }
+
+  /** Returns the value of an optional cell. */
+  read<Value>(column: string, parse: Parse<Value>): Value | undefined {
+    return this.cell(column, parse).value;
+  }
+
+  /**
+   * Like `read`, but also reports a blank cell and a placeholder.
+   *
+   * @param what names what requires the column, for the message if it is missing
+   */
+  require<Value>(column: string, parse: Parse<Value>, what = 'plan'): Value | undefined {
+    const { value } = this.cell(column, parse);
+    if (value === undefined)
+      this.unreadable(column, this.has(column) ? undefined : `is missing: a new ${what} needs this column`);
+    return value;
+  }
+
+  /** Reads the two cells of a price. If one is unreadable, the price has only their text. */
+  price(columns: { readonly copay: string; readonly coinsurance: string }): Price | undefined {
+    const price = readPrice(
+      this.text(columns.copay),
+      this.text(columns.coinsurance),
+      (cell) => this.unreadable(columns[cell]),
+      (cell) => this.#notation(columns[cell]),
+    );
+    // A fault may look like a price: -5 in a format that shows 5.00.
+    const hasFault =
+      isFault(this.#find(columns.copay)?.cell) || isFault(this.#find(columns.coinsurance)?.cell);
+    return hasFault && price?.text !== undefined ? { text: price.text } : price;
+  }
+
+  /** Reports a cell, unless it was reported before. */
+  unreadable(column: string, problem?: string): void {
+    const { row = this.#rows[0], cell } = this.#find(column) ?? {};
+    if (row === undefined || row.place.row === 0 || this.#reported?.has(column)) return;
+    this.#noteReported(column);
+    this.#report({ ...row.place, column, value: textOf(cell), ...(problem !== undefined && { problem }) });
+  }
+
+  #noteReported(column: string): void {
+    this.#reported ??= new Set();
+    this.#reported.add(column);
+  }
+
+  /**
+   * Returns the rows' common value in a column. If cells conflict, the first sheet wins. A conflict within one sheet
+   * leaves no value.
+   */
+  #find(column: string): Found | undefined {
+    const row = this.#only;
+    if (row !== undefined) return { row, cell: cellOf(row, column) };
+    this.#found ??= new Map();
+    if (!this.#found.has(column)) this.#found.set(column, this.#resolve(column));
+    return this.#found.get(column);
+  }
+
+  #resolve(column: string): Found | undefined {
+    const rows = this.#former.length > 0 && !this.has(column) ? this.#former : this.#rows;
+    const values = new Map<string, Found>();
+    for (const row of rows) {
+      const cell = cellOf(row, column);
+      const key = textOf(cell).toLowerCase();
+      if (key !== '' && !values.has(key)) values.set(key, { row, cell });
+    }
+    const [first, ...others] = values.values();
+    if (first === undefined || others.length === 0) return first;
+    const { sheet } = first.row.place;
+    const [beside, ...more] = others.filter(({ row }) => row.place.sheet === sheet);
+    for (const other of others.filter(({ row }) => row.place.sheet !== sheet))
+      this.#contradict(column, other, first, beside === undefined);
+    if (beside === undefined) return first;
+    this.#contradict(column, first, beside);
+    for (const other of [beside, ...more]) this.#contradict(column, other, first);
+    this.#noteReported(column);
+    const text = [first, beside].map(({ cell }) => textOf(cell)).join(' or ');
+    return { ...first, cell: { kind: 'fault', text } };
+  }
+
+  #contradict(column: string, { row, cell }: Found, other: Found, isIgnored = false): void {
+    const { place } = other.row;
+    const sheet = place.sheet === row.place.sheet ? '' : `sheet ${place.sheet}, `;
+    const problem = `contradicts "${textOf(other.cell)}" in ${sheet}row ${place.row}${isIgnored ? ', which is used' : ''}`;
+    this.#report({ ...row.place, column, value: textOf(cell), problem, ...(isIgnored && { isIgnored }) });
+  }
+}
+
+const isFault = (cell: Cell | undefined): boolean => typeof cell === 'object' && cell.kind === 'fault';
+
+const cellOf = ({ cells, columns }: TableRow, column: string): Cell => cells[columns.get(column) ?? -1] ?? '';
+
+/** Returns the trimmed text of a cell. */
+export const textOf = (cell: Cell = ''): string => (typeof cell === 'string' ? cell : cell.text).trim();

@@ -1,0 +1,26 @@
+import { isEither } from '../rules/written-values.ts';
+import { readDay } from './cells.ts';
+import { nameTable, type UnreadableCell } from './row.ts';
+
+/** Says where a cell is, what is wrong with it, and what to do. */
+export function describe(cell: UnreadableCell): string {
+  const { row, column, value, plan, problem } = cell;
+  const place = row === 0 ? `${cell.file}, ${column}` : `${nameTable(cell)} row ${row}, ${column}`;
+  const what = value === '' ? '' : `"${value.slice(0, 80)}" `;
+  const whose = plan === undefined || column === 'plan' ? '' : ` (plan ${plan})`;
+  return `${place}: ${what}${problem ?? explain(value)}${whose}.`;
+}
+
+function explain(value: string): string {
+  if (value === '') return 'is empty';
+  if (value.startsWith('#')) return 'is an error: correct its formula in the spreadsheet';
+  if (value.startsWith('=')) return 'has no result: open the file in a spreadsheet and save it there';
+  if (/^\d[\d.,]*E\+\d+$/i.test(value))
+    return 'is a long number that a spreadsheet shortened: format the column as text, and enter it again';
+  const [number = ''] = /[\d.,]+/.exec(value) ?? [];
+  if (isEither(number))
+    return `may be ${number.replace(/[.,]/, '')} or ${Number(number.replace(',', '.'))}: write it without a comma or point, or with two decimals`;
+  if (/^\d{1,2}[/-]\d{1,2}[/-]\d{2,4}$/.test(value))
+    return `${readDay(value) === undefined ? 'is not a valid date' : 'could be month/day or day/month'}: write dates as 2026-01-31`;
+  return 'is not in a recognized format';
+}
