@@ -65,7 +65,7 @@ export const processSettings = {
   elasticsearchApiKey: optional(
     'ELASTICSEARCH_API_KEY',
     apiKey,
-    'A key with [these privileges](production.md#elasticsearch-privileges), instead of a user and password in `ELASTICSEARCH_URLS`',
+    'A key with [these privileges](../operate/systemd.md#elasticsearch-privileges), instead of a user and password in `ELASTICSEARCH_URLS`',
   ),
   namePrefix: setting(
     'NAME_PREFIX',
