@@ -11,7 +11,7 @@ import { importAll } from '../test/support/imports.ts';
 import type { Bench, NamedProcess, Place } from './bench.ts';
 import { federal } from './federal-market.ts';
 import { cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';
-import { startServer } from './harness/processes.ts';
+import { startRole } from './harness/processes.ts';
 import { median } from './harness/statistics.ts';
 import { listNamedPlans } from './named-plans.ts';
 import { openRedis, untilProjected } from './plans.ts';
@@ -61,24 +61,24 @@ export const consumersBench: Bench = {
 
 /** Returns a function that starts or stops consumers until so many run. Those that stay keep their compiled code. */
 function makeScaler(place: Place): (wanted: number) => Promise<readonly NamedProcess[]> {
-  const running: Awaited<ReturnType<typeof startRole>>[] = [];
+  const running: Awaited<ReturnType<typeof startStoppable>>[] = [];
   return async (wanted) => {
     await Promise.all(running.splice(wanted).map(({ stop }) => stop()));
     const names = Array.from({ length: wanted }, (_, index) => `search-consumer-${index + 1}`);
-    const added = names.slice(running.length).map((name) => startRole(place, 'search-consumer', name));
+    const added = names.slice(running.length).map((name) => startStoppable(place, 'search-consumer', name));
     running.push(...(await Promise.all(added)));
     return running;
   };
 }
 
-async function startRole(place: Place, role: string, name = role) {
+async function startStoppable(place: Place, role: string, name = role) {
   const started = place.started.use(new AsyncDisposableStack());
-  const { pid } = await startServer({ ...place, started }, name, ['src/main.ts', role], '/readyz');
+  const { pid } = await startRole({ ...place, started }, role);
   return { name, pid, stop: () => started.disposeAsync() };
 }
 
 async function drain(place: Place, redis: Redis, consumers: readonly NamedProcess[]): Promise<Drain> {
-  const relay = await startRole(place, 'relay');
+  const relay = await startStoppable(place, 'relay');
   const processes = [...consumers, relay, ...place.processes];
   const read = () => {
     const trees = cpuUsOfTrees(processes.map(({ pid }) => pid));

@@ -8,7 +8,7 @@ import type { Bench, Place } from './bench.ts';
 import { copyToNextYear, writeFederalFiles } from './federal-files.ts';
 import { listHoustonPlans } from './federal-market.ts';
 import { serveGzipped } from './harness/hosts.ts';
-import { ownRoot, type Serving, startApi, startServer } from './harness/processes.ts';
+import { ownRoot, type Serving, startApi, startRole } from './harness/processes.ts';
 import { median } from './harness/statistics.ts';
 import { type Findings, mapPair, type Pair, takeTurn, takeTurns, toMeasure } from './harness/turns.ts';
 import { makeFolder, runDev, untilCopied } from './imports.ts';
@@ -28,12 +28,8 @@ export const finderBench: Bench = {
     const folder = await makeFolder(place);
     const years = await importYears(place, folder);
     const folderUrl = await publish(place, years);
-    const api = await startServer(
-      makePublic(place),
-      'public-api',
-      ['--preload', './test/support/skipping-clock.ts', 'src/main.ts', 'api'],
-      '/readyz',
-    );
+    const withClock = ['--preload', './test/support/skipping-clock.ts'];
+    const api = await startRole(makePublic(place), 'api', ownRoot, withClock);
     const { fromFolder, fromServer, request } = await inBrowser(join(folder, 'browser'), async (context) => ({
       request: await recordQuote(context, `${api.url}/explore${link}`),
       fromFolder: await measurePage(context, folderUrl),

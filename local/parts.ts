@@ -9,7 +9,7 @@ import { redisParts } from './engines/redis.ts';
 import type { Instance } from './instance.ts';
 import { answersOk, type Part } from './part.ts';
 import type { PortName } from './ports.ts';
-import { withLowPriority } from './proc/priority.ts';
+import { withPriorityOf } from './proc/priority.ts';
 import { readRoleVariables } from './role-variables.ts';
 
 /** A process of Planbase, named after its role. */
@@ -78,7 +78,7 @@ function rolePart(
     needs,
     ports: [portName],
     ...(spare && { spare }),
-    command: role.endsWith('-consumer') ? withLowPriority(command) : command,
+    command: withPriorityOf(role, command),
     env: {
       ...endpointVariables(endpoints),
       ...(!endpoints.external.has('issuer') && { AUTH_AUDIENCE: 'planbase' }),

@@ -1,5 +1,7 @@
-import { closeSync, openSync, readFileSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { withPriorityOf } from '../../local/proc/priority.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { Place } from '../bench.ts';
 import type { Order, Outcome } from './load.ts';
 
@@ -19,23 +21,55 @@ export interface Serving {
   readonly url: string;
 }
 
+const toBun = (root: string) => join(root, 'node_modules/.bin/bun');
+
 /**
- * Starts a server that listens on API_PORT or HEALTH_PORT, as in production: it logs to a file. Resolves when the path `probe` answers.
- *
- * @param root the checkout whose code and Bun it runs
+ * Starts a script that listens on API_PORT, and resolves when the path `probe` answers. Planbase's own processes need
+ * `startRole`.
  */
-export async function startServer(
+export const startServer = (place: Place, name: string, args: readonly string[], probe: string) =>
+  start(place, name, [toBun(ownRoot), ...args], probe, ownRoot);
+
+/**
+ * Starts a process of Planbase as `./dev up` does.
+ *
+ * @param root the checkout whose code, Bun, and settings for the collector it uses
+ */
+export async function startRole(
+  place: Place,
+  role: string,
+  root = ownRoot,
+  bunOptions: readonly string[] = [],
+): Promise<Serving> {
+  const env = { ...place.env, ...(await readCollectorVariables(role, root)) };
+  const command = withPriorityOf(role, [toBun(root), ...bunOptions, 'src/main.ts', role]);
+  return await start({ ...place, env }, root === ownRoot ? role : `other-${role}`, command, '/readyz', root);
+}
+
+export const startApi = (place: Place, root = ownRoot): Promise<Serving> => startRole(place, 'api', root);
+
+async function readCollectorVariables(role: string, root: string) {
+  const file = join(root, 'src/config/collector.ts');
+  if (!existsSync(file))
+    throw new ExplainedError(`${file} is missing, so its shipped settings are unknown. Name a later commit.`);
+  const collector: typeof import('../../src/config/collector.ts') = await import(file);
+  return collector.toCollectorVariables(role);
+}
+
+/** Starts a process in a session of its own, with its output in a file. */
+async function start(
   place: Place,
   name: string,
   command: readonly string[],
   probe: string,
-  root = ownRoot,
+  root: string,
 ): Promise<Serving> {
   const port = String(findFreePort());
   const log = join(place.logFolder, `bench-${name}-${port}.log`);
   const output = openSync(log, 'w');
-  const child = Bun.spawn([...dependent, join(root, 'node_modules/.bin/bun'), ...command], {
+  const child = Bun.spawn([...dependent, ...command], {
     cwd: root,
+    detached: true,
     env: { ...process.env, ...settings, ...place.env, API_PORT: port, HEALTH_PORT: port },
     stdio: ['ignore', output, output],
   });
@@ -53,9 +87,6 @@ export async function startServer(
   }
   return { pid: child.pid, url };
 }
-
-export const startApi = (place: Place, root = ownRoot): Promise<Serving> =>
-  startServer(place, root === ownRoot ? 'api' : 'other-api', ['src/main.ts', 'api'], '/readyz', root);
 
 function isReady(url: string): Promise<boolean> {
   return fetch(url, { keepalive: false }).then(

@@ -19,3 +19,7 @@ exec nice -n ${nice} "$@"`;
 export function withLowPriority(command: readonly string[]): string[] {
   return ['sh', '-c', script, 'sh', ...command];
 }
+
+/** The same for a process of Planbase. Only the consumers can wait. */
+export const withPriorityOf = (role: string, command: readonly string[]): readonly string[] =>
+  role.endsWith('-consumer') ? withLowPriority(command) : command;
