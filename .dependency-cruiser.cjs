@@ -19,7 +19,29 @@ const never = (name, from, to) => ({
 const applications = '(shop|broker|analyst|admin)';
 
 /** The folders that read files. */
-const readers = 'sheets|plan-files|people-files';
+const readers = 'insurance/(sheets|plan-files|people-files)';
+
+/** The plan as a document, and the insurance rules. Neither needs Bun, Node.js, or a package. */
+const pure = '(plan|insurance/rules)';
+
+/** The only files of the store that import the insurance half. */
+const bridges = [
+  // They put the API together, with the insurance operations and the markets that those read.
+  'roles/api',
+  'handlers/context',
+  'handlers/operations/all',
+  // A list can be filtered and sorted by a household's premium.
+  'handlers/lists/by-cost',
+  'handlers/lists/find-page',
+  // A patch finds the rates that it means by the same rules as an import.
+  'handlers/patch/patch-rates',
+  'handlers/patch/rate-values',
+  // A patch of a price drops the filed text that states the old one.
+  'handlers/operations/patch-plan',
+  // A transaction keeps a market's declaration true when it adds or removes a plan.
+  'handlers/transactions/prepare',
+  'handlers/operations/create-transaction',
+];
 
 module.exports = {
   forbidden: [
@@ -36,6 +58,11 @@ module.exports = {
       from: {},
       to: { couldNotResolve: true, pathNot: '^bun(:|$)' },
     },
+    never(
+      'store-knows-no-insurance',
+      `^src/(?!insurance/|handlers/insurance/|web/|(${bridges.join('|')})\\.ts$)`,
+      '^src/(handlers/)?insurance/',
+    ),
     only(
       'elysia-in-routes',
       '^(src/routes|generator/example)/',
@@ -74,7 +101,7 @@ module.exports = {
       from: {
         path: '^src/',
         pathNot:
-          '^src/(routes/|roles/api\\.ts$|handlers/|web/|plan-files/|people-files/|sheets/|plan/|quoting/|published/|maintenance/backup/unknown-records\\.ts$)',
+          '^src/(routes/|roles/api\\.ts$|handlers/|web/|plan/|insurance/(?!markets/|places/)|maintenance/backup/unknown-records\\.ts$)',
       },
       to: { path: '^src/routes/' },
     },
@@ -93,7 +120,7 @@ module.exports = {
       name: 'store-and-es-are-leaves',
       severity: 'error',
       from: { path: '^src/(store|es|auth)/' },
-      to: { path: '^src/(routes|handlers|relay|consumers|maintenance|markets)/' },
+      to: { path: '^src/(routes|handlers|relay|consumers|maintenance)/' },
     },
     {
       name: 'audit-compares-only',
@@ -116,7 +143,7 @@ module.exports = {
     },
     only(
       'readers-in-clients',
-      `^(src/(plan|${readers}|web)|local|cli|workshop)/`,
+      `^(src/(${pure}|${readers}|web)|local|cli|workshop)/`,
       `^src/(${readers})/`,
       'only clients convert files: the service must not depend on what a file makes slow',
     ),
@@ -127,7 +154,7 @@ module.exports = {
       from: { path: `^src/(${readers})/`, pathNot: '\\.(test|fixture)\\.ts$' },
       to: {
         path: '^(src/|node:)|^[a-z_/]+$',
-        pathNot: `^src/((${readers}|plan|json)/|places/counties\\.ts$|lib/(count|days|describe-problem|explained-error|error-reason|group-by|narrow|groups)\\.ts$|routes/generated/types\\.ts$)`,
+        pathNot: `^src/((${readers}|${pure}|json)/|insurance/places/counties\\.ts$|lib/(count|days|describe-problem|explained-error|error-reason|group-by|narrow|groups)\\.ts$|routes/generated/types\\.ts$)`,
       },
     },
     {
@@ -149,30 +176,28 @@ module.exports = {
     never('cli-knows-no-handlers', '^cli/(?!import/read-plan-line\\.ts)', '^src/handlers/'),
     never('commands-are-on-top', '^src/(?!commands/|main\\.ts)', '^src/(commands/|main\\.ts)'),
     never('roles-are-below-commands', '^src/(?!commands/|roles/)', '^src/roles/'),
-    never('markets-are-below-handlers', '^src/markets/', '^src/(handlers|relay|consumers)/'),
+    never('markets-are-below-handlers', '^src/insurance/markets/', '^src/(handlers|relay|consumers)/'),
     // The generated tree of a plan's objects only restates the contract.
     never(
       'clients-know-no-engine',
       `^src/(${readers}|web)/`,
-      '^src/(handlers|store|es(?!/generated/tree\\.ts$)|markets)/',
+      '^src/(handlers|store|es(?!/generated/tree\\.ts$)|insurance/markets)/',
     ),
     never(
       'quoting-is-pure',
-      '^src/quoting/',
-      '^(?!src/(quoting/|plan/|places/(?!load-)|lib/(failure|group-by)\\.ts$|routes/generated/types\\.ts$))',
+      '^src/insurance/quoting/',
+      `^(?!src/(${pure}/|insurance/(quoting/|places/(?!load-))|lib/(failure|group-by)\\.ts$|routes/generated/types\\.ts$))`,
     ),
     never(
       'published-knows-no-engine',
-      '^(src/published|packages)/',
-      `^src/(handlers|store|es|markets|${readers}|web)/`,
+      '^(src/insurance/published|packages)/',
+      `^src/(handlers|store|es|insurance/markets|${readers}|web)/`,
     ),
-    never('sheets-know-no-layout', '^src/sheets/', '^src/(plan|people)-files/'),
-    never('plans-know-no-people', '^src/plan-files/', '^src/people-files/'),
-    never('people-know-no-plan-files', '^src/people-files/', '^src/plan-files/'),
+    never('sheets-know-no-layout', '^src/insurance/sheets/', '^src/insurance/(plan|people)-files/'),
+    never('plans-know-no-people', '^src/insurance/plan-files/', '^src/insurance/people-files/'),
+    never('people-know-no-plan-files', '^src/insurance/people-files/', '^src/insurance/plan-files/'),
     never('nothing-imports-the-page', '^(src/(?!web/)|cli/|local/|packages/)', '^src/web/'),
-    never('address-is-pure', '^src/web/address/', '^(?!src/(web/address|plan)/)'),
-    never('routes-know-no-folder', '^src/routes/', '^src/published/'),
-    never('config-knows-no-folder', '^src/config/', '^src/published/'),
+    never('address-is-pure', '^src/web/address/', `^(?!src/(web/address|${pure})/)`),
     {
       name: 'applications-stand-apart',
       comment: 'what two of them need belongs in src/web/ui or src/web/address',
@@ -186,9 +211,9 @@ module.exports = {
       `^src/web/${applications}/`,
     ),
     never(
-      'plan-is-pure',
-      '^src/plan/',
-      '^(?!src/(plan/|json/|lib/(count|days|group-by|narrow|find-lowest)\\.ts$|routes/generated/types\\.ts$))',
+      'plan-and-rules-are-pure',
+      `^src/${pure}/`,
+      `^(?!src/(${pure}/|json/|lib/(count|count-typos|days|group-by|narrow|find-lowest)\\.ts$|routes/generated/types\\.ts$))`,
     ),
     {
       name: 'model-stands-alone',

@@ -1,5 +1,5 @@
-import { hasUnknownCopay } from '../insurance/rules/own-copay.ts';
 import { type FieldValue, listNodes } from '../plan/document/tree.ts';
+import { hasUnknownCopay } from '../plan/own-copay.ts';
 import type { Plan } from '../plan/types.ts';
 import { tree } from './generated/tree.ts';
 import { listPlaces } from './places.ts';

@@ -1,5 +1,5 @@
 import { sharedFormat } from '../format.ts';
-import { otherNames } from '../insurance/rules/insurer-names.ts';
+import { otherNames } from '../plan/insurer-names.ts';
 import type { IndexSettings, Search } from './client.ts';
 import { joinField, mapping } from './generated/mapping.ts';
 import { tree } from './generated/tree.ts';

@@ -1,5 +1,5 @@
 /** What the index has of a plan for the search box. `lists/plan-names.ts` searches it. */
-import { listOtherNames } from '../insurance/rules/insurer-names.ts';
+import { listOtherNames } from '../plan/insurer-names.ts';
 import { states } from '../plan/states.ts';
 import type { Plan } from '../plan/types.ts';
 

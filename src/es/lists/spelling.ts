@@ -1,5 +1,5 @@
 /** Which words of a text may be typos, and what they stand for in a plan's names. */
-import { countTypos } from '../../insurance/rules/drugs/typed-word.ts';
+import { countTypos } from '../../lib/count-typos.ts';
 import { toState } from '../../plan/states.ts';
 import { maxJoined, splitWords } from '../words.ts';
 import { fold } from './clauses.ts';

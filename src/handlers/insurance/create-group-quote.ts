@@ -4,10 +4,10 @@ import { inTurns } from '../../lib/in-turns.ts';
 import { Json } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { components } from '../../routes/generated/types.ts';
+import { chooseOrg } from '../choose-org.ts';
 import type { Context } from '../context.ts';
 import { acquireSlot } from '../limits.ts';
 import { decodeChangeToken } from '../revision-names.ts';
-import { chooseOrg } from './markets.ts';
 
 /** `POST /v1/group-quotes`. The engines learn only the counties and the year. */
 export const createGroupQuote: Handlers<Context>['createGroupQuote'] = async (request, context) => {

@@ -3,10 +3,10 @@ import { nextTurn } from '../../lib/in-turns.ts';
 import { loadSurcharge, weighQuote } from '../../limits/weights.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { components } from '../../routes/generated/types.ts';
+import { chooseOrg } from '../choose-org.ts';
 import type { Context } from '../context.ts';
 import { acquireSlot } from '../limits.ts';
 import { decodeChangeToken } from '../revision-names.ts';
-import { chooseOrg } from './markets.ts';
 
 /** `POST /v1/quotes`. The engines learn only the place and the year; nothing about the people leaves this process. */
 export const createQuote: Handlers<Context>['createQuote'] = async (request, context) => {

@@ -5,10 +5,10 @@ import { weighDocument } from '../../limits/weights.ts';
 import { Json, problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import { readDrugLists, writeDrugLists, writeDrugNames } from '../../store/drugs.ts';
+import { chooseOrg } from '../choose-org.ts';
 import type { Context } from '../context.ts';
 import { acquireSlot } from '../limits.ts';
 import { entityTag, evaluate } from '../revision-names.ts';
-import { chooseOrg } from './markets.ts';
 
 /** `GET` and `HEAD /v1/markets/{state}/{planYear}/drug-lists/{issuerId}` */
 export const getDrugLists: Handlers<Context>['getDrugLists'] = async (request, context) => {

@@ -3,10 +3,10 @@ import { stringifyInSteps } from '../../json/stringify-in-steps.ts';
 import { inTurns } from '../../lib/in-turns.ts';
 import { Json } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
+import { chooseOrg } from '../choose-org.ts';
 import type { Context } from '../context.ts';
 import { acquireSlot } from '../limits.ts';
 import { decodeChangeToken } from '../revision-names.ts';
-import { chooseOrg } from './markets.ts';
 
 /** `GET` and `HEAD /v1/markets/{state}/{planYear}/positions` */
 export const listPositions: Handlers<Context>['listPositions'] = async (request, context) => {

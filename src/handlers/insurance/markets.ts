@@ -1,11 +1,8 @@
-import type { Principal } from '../../auth/principal.ts';
-import { foreignOrg } from '../../insurance/quoting/refusals.ts';
-import { Failure } from '../../lib/failure.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import { readDeclaration, writeDeclaration } from '../../store/markets.ts';
-import { mayRead } from '../../store/reads.ts';
-import { type Context, toCaller } from '../context.ts';
+import { chooseOrg } from '../choose-org.ts';
+import type { Context } from '../context.ts';
 
 /** `GET` and `HEAD /v1/markets/{state}/{planYear}` */
 export const getMarket: Handlers<Context>['getMarket'] = async ({ params, query, principal }, context) => {
@@ -25,12 +22,3 @@ export const declareMarket: Handlers<Context>['declareMarket'] = async (request,
   context.markets.noteDeclaration(org, token);
   return { status: 204, headers: { 'change-token': token } };
 };
-
-export function chooseOrg(context: Context, principal: Principal, named: string | undefined): string {
-  const caller = toCaller(context, principal);
-  const org = named ?? caller.org;
-  if (org === undefined)
-    throw new Failure('malformed-parameter', 'The token names no organization. Add org.');
-  if (!mayRead(caller, org)) throw foreignOrg();
-  return org;
-}

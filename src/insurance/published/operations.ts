@@ -1,5 +1,6 @@
 /** The quoting operations of the API on a published folder, with the API's own checks. All throw what `toProblem` takes. */
 import { Failure } from '../../lib/failure.ts';
+import { foreignOrg } from '../../lib/foreign-org.ts';
 import type { QuoteRequest } from '../../plan/types.ts';
 import { answerToFailure, HttpProblemError } from '../../routes/answer.ts';
 import { judgeBody, toBulkHint, tooLarge, toRefusalProblem } from '../../routes/body-verdict.ts';
@@ -13,7 +14,7 @@ import type { ProblemDocument } from '../../routes/generated/problems.ts';
 import { type Parameter, readParameters } from '../../routes/parameters.ts';
 import { quoteHousehold } from '../quoting/household.ts';
 import { searchPlaces } from '../quoting/places.ts';
-import { foreignOrg, noDrugNames } from '../quoting/refusals.ts';
+import { noDrugNames } from '../quoting/refusals.ts';
 import type { PublishedMarkets } from './markets.ts';
 
 export async function createQuote(markets: PublishedMarkets, body: Uint8Array) {

@@ -19,10 +19,4 @@ export function requirePlace(location: Location): Extract<Location, { kind: 'fou
   throw new Failure('invalid-body', detail, { members });
 }
 
-export const foreignOrg = (): Failure =>
-  new Failure(
-    'foreign-org',
-    'You cannot read the plans of that organization here. Leave out org to use your own.',
-  );
-
 export const noDrugNames = 'No drug names are loaded. Add a release of RxTerms.';

@@ -1,10 +1,11 @@
 /** Whether the cost sharing of a plan's variants fits together (45 CFR 156.420). */
 
+import { hasPrice } from '../../../plan/has-price.ts';
 import { type Variant, variantLabels } from '../../../plan/id.ts';
 import type { Benefit } from '../../../plan/types.ts';
 import { toMoney, toPrice } from '../care/cost-sharing.ts';
 import { type Fault, type Finding, type LimitName, limitLabels, limitNames } from './finding.ts';
-import { essentialServices, hasPrice, type Subject } from './subject.ts';
+import { essentialServices, type Subject } from './subject.ts';
 import { standardVariants } from './variants.ts';
 
 export function compareVariants(subjects: readonly Subject[]): Finding[] {

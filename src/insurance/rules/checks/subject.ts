@@ -1,4 +1,5 @@
 /** One variant, as the checks read it. */
+import { hasPrice } from '../../../plan/has-price.ts';
 import { findKind, type PlanKind } from '../../../plan/kind.ts';
 import type { Benefit, Plan } from '../../../plan/types.ts';
 
@@ -39,9 +40,6 @@ export const essentialServices: ReadonlySet<string> = new Set([
   'laboratory',
   'x-ray',
 ]);
-
-export const hasPrice = ({ covered, copay, coinsurance }: Benefit): boolean =>
-  covered && (copay ?? coinsurance) !== undefined;
 
 /** Returns the essential services that have a price, with their codes. */
 export function listEssentials({ benefits }: Subject): (readonly [string, Benefit])[] {

@@ -1,9 +1,9 @@
 /** Finds a plan by what its member knows: the insurer as people call it, the name on a card, or the ID. */
 
 import { splitVariant, toShownId } from '../../../plan/id.ts';
+import { listOtherNames } from '../../../plan/insurer-names.ts';
 import type { Quote } from '../../../plan/types.ts';
 import { toWords } from '../care/benefits.ts';
-import { listOtherNames } from '../insurer-names.ts';
 
 export type NamedPlan = NonNullable<Quote['previousPlans']>[number];
 

@@ -1,4 +1,4 @@
-import{r,e,jn}from"./main-0emkjvjb.js";var s=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
+import{r,e,jn}from"./main-3y98d9pc.js";var s=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
 .dropdown {
   position: relative;
 }

@@ -1,6 +1,6 @@
-import { parseObjectId } from '../../plan/id.ts';
-import type { Plan } from '../../plan/types.ts';
-import { hasPrice } from './checks/subject.ts';
+import { hasPrice } from './has-price.ts';
+import { parseObjectId } from './id.ts';
+import type { Plan } from './types.ts';
 
 /**
  * Whether a plan's own copay of 0 only stands in for an unknown one. The contract requires the property, and imports set

@@ -1,0 +1,4 @@
+import type { Benefit } from './types.ts';
+
+export const hasPrice = ({ covered, copay, coinsurance }: Benefit): boolean =>
+  covered && (copay ?? coinsurance) !== undefined;
