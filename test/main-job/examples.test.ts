@@ -53,8 +53,8 @@ test('plans of any organisation that are no examples are found', async () => {
   expect(await isOwn()).toBe(true);
 });
 
-test('two years of an example plan differ as docs/store/search.md says', async () => {
-  const page = (await Bun.file('docs/store/search.md').text()).replaceAll('example.com', org);
+test('two years of an example plan differ as docs/store/api.md says', async () => {
+  const page = (await Bun.file('docs/store/api.md').text()).replaceAll('example.com', org);
   const path = /^GET (\S+\/difference\?\S+)$/m.exec(page)?.[1] ?? '';
   const documented = Array.from(page.matchAll(/^ *({ "path": .+ }),$/gm), ([, change = '']) =>
     JSON.parse(change),

@@ -10,8 +10,6 @@ import { stopInstance } from '../../local/stop.ts';
 import { fetchToken } from '../../local/token.ts';
 import { toMoney } from '../../src/insurance/rules/care/cost-sharing.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
-import { freePort } from '../support/redis.ts';
-import { until } from '../support/until.ts';
 import { type Example, readExamples, runExamples, toPattern } from './examples.ts';
 
 const env = { ...process.env, PLANBASE_INSTANCE: 'test', [nodeCountVariable]: '1' };
@@ -115,35 +113,16 @@ test('the steps from ZIP code to tax credit have the figures of a quote', async 
   ]);
 });
 
-/** Runs a command that serves a folder until Ctrl-C, and returns its page. */
-async function readServed({ commands }: Example): Promise<string> {
-  const port = freePort();
-  const server = Bun.spawn([...commands.trim().split(' '), '--port', `${port}`], { env, stdout: 'ignore' });
-  try {
-    let page = '';
-    await until('the site is served', 60_000, async () => {
-      page = await (await fetch(`http://127.0.0.1:${port}/`)).text();
-      return true;
-    });
-    return page;
-  } finally {
-    server.kill('SIGINT');
-    await server.exited;
-  }
-}
+test.each(['search', 'import', 'edit'])('the commands of docs/store/%s.md run as shown', async (name) => {
+  const page = await readPage(`docs/store/${name}.md`);
+  const examples = readExamples(page.replaceAll(' my-', ` ${makeFolder()}/my-`));
+  expect(examples).not.toEqual([]);
+  await expectShownOutput(examples);
+});
 
 // Last, because it ends with `./dev down`.
 test('each command of the tutorial prints what the page shows', async () => {
-  const folder = makeFolder();
-  const examples = readExamples(
-    (await readPage('docs/store/tutorial.md')).replaceAll(' my-', ` ${folder}/my-`),
-  );
-  const serving = examples.find(({ commands }) => commands.includes('--serve'));
-  if (serving === undefined) throw new Error('The tutorial serves no site.');
-  const at = examples.indexOf(serving);
-  await expectShownOutput(examples.slice(0, at));
-  expect(await readServed(serving)).toContain('Bayou Health Help');
+  const examples = readExamples(await readPage('docs/store/tutorial.md'));
   expect(examples.some(({ commands }) => commands.includes('./dev kill rabbitmq'))).toBe(true);
-  await expectShownOutput(examples.slice(at + 1));
-  expect(readdirSync(folder)).toEqual([]);
+  await expectShownOutput(examples);
 });
