@@ -15,7 +15,7 @@ const stale = [
   ),
 ];
 for (const path of stale) console.error(`${path}: not what its sources give; run npm run generate`);
-const generator = Bun.spawnSync([process.execPath, 'generator/main.ts', 'generate', '--check'], {
-  stdio: ['ignore', 'inherit', 'inherit'],
-});
-process.exit(generator.success && stale.length === 0 ? 0 : 1);
+const checks = [['generator/main.ts', 'generate'], ['workshop/write-commands.ts']].map((args) =>
+  Bun.spawnSync([process.execPath, ...args, '--check'], { stdio: ['ignore', 'inherit', 'inherit'] }),
+);
+process.exit(checks.every(({ success }) => success) && stale.length === 0 ? 0 : 1);
