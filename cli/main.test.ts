@@ -23,13 +23,13 @@ function writeCommand(more = ''): string {
 
 test.each([
   ['./dev', () => join(root, 'dev')],
-  ['the command of production.md', () => writeCommand()],
+  ['the command of systemd.md', () => writeCommand()],
 ])('%s looks for a backup in the folder where it is called', (_, locate) => {
   const { stderr } = Bun.spawnSync([locate(), 'restore', 'backup', '--check'], { cwd: folder });
   expect(`${stderr}`).toBe(`There is no complete backup in ${folder}/backup.\n`);
 });
 
-test('the command of production.md has the roles and the clients, but starts no instance', () => {
+test('the command of systemd.md has the roles and the clients, but starts no instance', () => {
   const { stdout } = Bun.spawnSync([writeCommand(), 'help', '--json']);
   const names = JSON.parse(`${stdout}`).map(({ name }: { name: string }) => name);
   expect(names).toEqual(
@@ -38,7 +38,7 @@ test('the command of production.md has the roles and the clients, but starts no 
   expect(names).not.toContain('up');
 });
 
-test('the command of production.md exports from the configured API, with a token of the configured client', async () => {
+test('the command of systemd.md exports from the configured API, with a token of the configured client', async () => {
   const requests: string[] = [];
   using server = Bun.serve({
     hostname: '127.0.0.1',

@@ -131,3 +131,12 @@ test('an installation for production stays as it is, also for ./dev through a li
   expect(await run('linked test')).toMatchObject({ code: 0, output: 'cli\n' });
   expect(countRuns()).toBe(1);
 });
+
+test('the commands of docs/operate/systemd.md provide a Bun, without an install script', async () => {
+  const { run, countRuns } = makeCheckout();
+  const page = fs.readFileSync(join(root, 'docs/operate/systemd.md'), 'utf8');
+  const line = /^npm ci .*--ignore-scripts.*/m.exec(page)?.[0] ?? '';
+  for (const command of line.split(' && ')) expect(await run(command)).toMatchObject({ code: 0 });
+  expect(await run('node_modules/.bin/bun --version')).toMatchObject({ output: `${Bun.version}\n` });
+  expect(countRuns()).toBe(1);
+});

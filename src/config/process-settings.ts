@@ -42,12 +42,12 @@ export const processSettings = {
   redisUrl: required(
     'REDIS_URL',
     url('redis:', 'rediss:'),
-    'Redis connection URL. It can name a [cluster with one shard](../operate/troubleshoot.md#managed-redis). With `REDIS_SENTINELS`, it is optional and supplies only the scheme, user, password and database',
+    'Redis connection URL. It can name a [cluster with one shard](../operate/redis.md#managed-redis). With `REDIS_SENTINELS`, it is optional and supplies only the scheme, user, password and database',
   ),
   redisSentinels: optional(
     'REDIS_SENTINELS',
     sentinels,
-    'Sentinel addresses, for [Redis with replicas](../operate/troubleshoot.md#redis-with-replicas)',
+    'Sentinel addresses, for [Redis with replicas](../operate/redis.md#redis-with-replicas)',
   ),
   redisSentinelName: setting(
     'REDIS_SENTINEL_NAME',

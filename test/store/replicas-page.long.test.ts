@@ -12,10 +12,10 @@ import { until } from '../support/until.ts';
 import { readRevision, request } from './own-store.ts';
 
 /*
- * Sets up a Redis with replicas as docs/operate/troubleshoot.md says, on three loopback addresses instead of three machines.
+ * Sets up a Redis with replicas as docs/operate/redis.md says, on three loopback addresses instead of three machines.
  */
-const page = await Bun.file(new URL('../../docs/operate/troubleshoot.md', import.meta.url)).text();
-const [, section = ''] = page.split('### Redis with replicas\n');
+const page = await Bun.file(new URL('../../docs/operate/redis.md', import.meta.url)).text();
+const [, section = ''] = page.split('## Redis with replicas\n');
 const [redisConf = '', sentinelConf = '', settings = ''] = [...section.matchAll(/^```\n(.*?)^```$/gms)].map(
   ([, block = '']) => block.replaceAll('10.0.0.', '127.0.0.'),
 );

@@ -7,7 +7,7 @@ import { until } from './until.ts';
 /** A server in cluster mode. */
 export interface ClusterNode {
   readonly port: number;
-  /** With a user that may do no more than docs/operate/troubleshoot.md asks for, with any prefix. */
+  /** With a user that may do no more than docs/operate/redis.md asks for, with any prefix. */
   readonly url: string;
   /** May do everything. */
   readonly admin: Redis;
