@@ -1,4 +1,4 @@
-/** What the browser keeps, as docs/site/finder.md and docs/brokers/renew.md promise it. Two sites share one host. */
+/** What the browser keeps, as docs/reference/privacy.md promises it. Two sites share one host. */
 import { expect, onTestFinished, setDefaultTimeout, test } from 'bun:test';
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Follows "What to update each year" in docs/rules/plans.md for a made-up 2028, in the real tables. */
+/** Follows docs/develop/yearly-update.md for a made-up 2028, in the real tables. */
 import { afterEach, expect, test } from 'bun:test';
 import { careExamples } from './care/care-years.ts';
 import { ownCurves } from './checks/age-curve.ts';

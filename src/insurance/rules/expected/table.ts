@@ -1,4 +1,4 @@
-/** The figures of the expected cost. docs/rules/expected-cost.md explains them, and how to add a year. */
+/** The figures of the expected cost. docs/rules/expected-cost.md explains them. */
 import { type Dated, findInForceOrFirst } from '../dated.ts';
 import type { tableServices } from './services.ts';
 
