@@ -34,7 +34,9 @@ test('the types are those of en.po', async () => {
 
 test('each text is in use', async () => {
   const cwd = at('../..');
-  const paths = [...new Bun.Glob('{web,plan,insurance/rules}/**/*.{ts,tsx}').scanSync({ cwd })];
+  const paths = ['web', 'plan', 'insurance/rules'].flatMap((folder) => [
+    ...new Bun.Glob(`${folder}/**/*.{ts,tsx}`).scanSync({ cwd }),
+  ]);
   const sources = paths
     .filter((path) => !/generated|\.test\./.test(path))
     .map((path) => Bun.file(join(cwd, path)).text());
