@@ -10,6 +10,7 @@ import { toPlanPath } from '../src/insurance/plan-files/revisions.ts';
 import { mergeStated } from '../src/insurance/plan-files/stated-plan.ts';
 import { describe } from '../src/insurance/sheets/unreadable.ts';
 import { readLines } from '../src/json/lines.ts';
+import { toRevision } from '../src/lib/entity-tag.ts';
 import { ExplainedError } from '../src/lib/explained-error.ts';
 import type { Names } from '../src/names.ts';
 import type { MarketDeclaration, Plan } from '../src/plan/types.ts';
@@ -218,7 +219,7 @@ async function writeNew(
   if (refused !== undefined) throw new ExplainedError(`${source}: ${JSON.stringify(refused.problem)}`);
   const created = answers.filter(({ outcome }) => outcome === 'created').length;
   const known = answers.length - created;
-  const revisions = answers.map(({ etag = '""' }) => Number(etag.slice(1, -1)));
+  const revisions = answers.map(({ etag = '""' }) => toRevision(etag));
   if (created > 0) await untilSearchable(target, revisions);
   print(`${source}: ${created} plans were written${known > 0 ? `, ${known} already existed` : ''}`);
 }

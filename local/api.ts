@@ -1,3 +1,5 @@
+import { toRevision } from '../src/lib/entity-tag.ts';
+
 /** An API as a client uses it. */
 export interface Api {
   readonly url: string;
@@ -34,12 +36,12 @@ export async function call(api: Api, method: string, path: string, request: Requ
     ...(body !== undefined && { body: JSON.stringify(body) }),
     signal: AbortSignal.timeout(withinMs),
   });
-  const revision = response.headers.get('change-token') ?? response.headers.get('etag')?.replaceAll('"', '');
+  const revision = response.headers.get('change-token') ?? response.headers.get('etag');
   return {
     status: response.status,
     text: await response.text(),
     headers: response.headers,
-    revision: revision === undefined ? undefined : Number(revision),
+    revision: revision === null ? undefined : toRevision(revision),
   };
 }
 

@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import { isUndoOf } from '../../src/insurance/plan-files/change-sets/names.ts';
 import { toPlanPath } from '../../src/insurance/plan-files/revisions.ts';
+import { toRevision } from '../../src/lib/entity-tag.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { type Api, get } from './api.ts';
 import type { Position } from './journal.ts';
@@ -36,7 +37,7 @@ export async function isUndone(
 /** An undo begins with the newest write, so the store shows even without the history that there was none. */
 async function isCurrent(api: Api, newest: Position['newest'], signal: AbortSignal): Promise<boolean> {
   const response = newest && (await ask(api, toPlanPath(newest.objectId), signal, []));
-  return response?.headers.get('etag')?.replaceAll(/\D/g, '') === `${newest?.revision}`;
+  return toRevision(response?.headers.get('etag')) === newest?.revision;
 }
 
 /** Up to 1.0.0, the API ignores `Change-Set`, and has no manifest. */

@@ -1,5 +1,6 @@
 import type { Line } from '../../src/json/lines.ts';
 import { readReason } from '../../src/lib/describe-problem.ts';
+import { toRevision } from '../../src/lib/entity-tag.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import { resendStatuses } from '../../src/lib/fetch-with-retries.ts';
 import type { components } from '../../src/routes/generated/types.ts';
@@ -23,7 +24,7 @@ export interface ImportLine extends Line {
 
 /** Returns the revision that an answer has; undefined if the line failed or deleted its plan. */
 export function readRevision(answer: Answer | undefined): number | undefined {
-  return answer?.etag === undefined ? undefined : Number(answer.etag.replaceAll('"', ''));
+  return answer?.etag === undefined ? undefined : toRevision(answer.etag);
 }
 
 export interface Target {

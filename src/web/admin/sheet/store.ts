@@ -2,6 +2,7 @@
 
 import { toChangeHeaders } from '../../../insurance/plan-files/change-sets/names.ts';
 import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
+import { toRevision } from '../../../lib/entity-tag.ts';
 import { findVariantInId, listVariantIds, parseObjectId, toPriorYearId } from '../../../plan/id.ts';
 import type { Plan } from '../../../plan/types.ts';
 import { client, listPlans, take } from '../../api.ts';
@@ -14,8 +15,6 @@ import { groupSaves, hasWhole, type Revision, type Save, type Written } from './
 import type { Stored, Transaction } from './writes.ts';
 
 type Answer<Value> = Promise<{ data?: Value; error?: unknown; response: Response }>;
-
-const toRevision = (etag: string | null): number => Number(etag?.replaceAll(/\D/g, ''));
 
 export async function takeIfFound<Value>(request: Answer<Value>): Promise<Value | undefined> {
   return (await request).response.status === 404 ? undefined : take(request);

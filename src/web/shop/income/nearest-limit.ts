@@ -1,5 +1,7 @@
 /** Builds the headline from the income limit nearest to the household's income, among those that affect one plan. */
+
 import { toDollars, toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
+import { programNames } from '../../../insurance/rules/subsidy/program-names.ts';
 import type { IncomeRange, PlanByIncome, Quote } from '../../../plan/types.ts';
 import { say, t } from '../../messages/language.ts';
 import type { Headline } from '../../ui/band.tsx';
@@ -77,8 +79,7 @@ function nameHelp({ kind, below, above }: Limit): string {
   if (kind === 'credit') return t('a tax credit');
   if (kind === 'variant') return isReduced(below) ? nameRange(below) : t('zero cost sharing');
   const program = below.programs.find((each, at) => each !== 'none' && each !== above.programs[at]);
-  if (program === 'state-program') return t('a state health program');
-  return program === 'medicaid' ? t('Medicaid') : t('Medicaid or CHIP');
+  return t(programNames[program === undefined || program === 'none' ? 'medicaid-or-chip' : program]);
 }
 
 /** For an income under the limit. */

@@ -4,6 +4,7 @@ import type { ReviewStore } from '../../../insurance/plan-files/review/review-pl
 import { Revisions, toPlanPath } from '../../../insurance/plan-files/revisions.ts';
 import { canonical } from '../../../json/canonical.ts';
 import { describeProblem, readReason } from '../../../lib/describe-problem.ts';
+import { toRevision } from '../../../lib/entity-tag.ts';
 import { ExplainedError } from '../../../lib/explained-error.ts';
 import { fetchWithRetries } from '../../../lib/fetch-with-retries.ts';
 import type { Plan } from '../../../plan/types.ts';
@@ -14,9 +15,6 @@ type Schemas = components['schemas'];
 
 /** The token is no longer accepted. */
 export class SignedOutError extends ExplainedError {}
-
-/** Reads the revision in an entity tag. */
-export const toRevision = (etag: string | null | undefined): number => Number(etag?.replaceAll(/\D/g, ''));
 
 const refusals = [400, 403, 404, 409, 412, 413, 422];
 

@@ -3,10 +3,11 @@
 import { type PlanAtRevision, PlanTable } from '../../../insurance/plan-files/table/plan-table.ts';
 import { listSiblingIds } from '../../../insurance/rules/checks/variants.ts';
 import { count } from '../../../lib/count.ts';
+import { toRevision } from '../../../lib/entity-tag.ts';
 import { ExplainedError } from '../../../lib/explained-error.ts';
 import { inGroups } from '../../../lib/groups.ts';
 import type { components } from '../../../routes/generated/types.ts';
-import { type FilesApi, toRevision } from './api.ts';
+import type { FilesApi } from './api.ts';
 
 type Page = components['schemas']['PlanPage'];
 
