@@ -163,6 +163,7 @@ module.exports = {
       from: { path: '^src/', pathNot: '\\.test\\.ts$' },
       to: { path: '^(local|cli|workshop|generator|test|bench|model)/' },
     },
+    never('nothing-imports-compat', '^(?!compat/)', '^compat/'),
     never('cli-knows-no-workshop', '^cli/', '^workshop/'),
     {
       name: 'bench-knows-no-workshop',

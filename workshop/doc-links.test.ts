@@ -3,7 +3,8 @@ import { expect, test } from 'bun:test';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-const folders = 'bench,cli,compose,contracts,docs,examples,generator,local,model,packages,src,test,workshop';
+const folders =
+  'bench,cli,compat,compose,contracts,docs,examples,generator,local,model,packages,src,test,workshop';
 const listFiles = (name: string) =>
   [name, `{${folders}}/**/${name}`].flatMap((pattern) => [...new Bun.Glob(pattern).scanSync({ dot: true })]);
 
@@ -32,7 +33,10 @@ test('every link of a page leads to a file and its heading', () => {
 });
 
 test('every page that a help text, message or comment names exists', () => {
-  const sources = listFiles('*.{ts,tsx,mjs,lua,py,yml,yaml,conf,env,json,html}');
+  // The manifest's `exports` name the former paths of pages.
+  const sources = listFiles('*.{ts,tsx,mjs,lua,py,yml,yaml,conf,env,json,html}').filter(
+    (file) => file !== 'package.json',
+  );
   const named = sources.flatMap((file) =>
     Array.from(
       readFileSync(file, 'utf8').matchAll(

@@ -30,7 +30,8 @@ const has = (root, name) => fs.existsSync(join(root, 'node_modules', name));
 const readManifest = (folder) => JSON.parse(fs.readFileSync(join(folder, 'package.json'), 'utf8'));
 
 /** @param {string} root */
-const isInstalledByHand = (root) => has(root, signs.clients) && !stamps.some((name) => has(root, name));
+export const isInstalledByHand = (root) =>
+  has(root, signs.clients) && !stamps.some((name) => has(root, name));
 
 /** @param {string} root */
 export const isForProduction = (root) => isInstalledByHand(root) && !has(root, signs.tools);

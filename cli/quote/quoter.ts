@@ -27,7 +27,7 @@ export interface Quoter {
 }
 
 /** Opens the folder of `--from`, or else the API. Throws a ExplainedError if the folder cannot be read. */
-async function openQuoter(source: Source, env: Environment, signal: AbortSignal): Promise<Quoter> {
+export async function openQuoter(source: Source, env: Environment, signal: AbortSignal): Promise<Quoter> {
   const { from, url, token } = source;
   if (from !== undefined) {
     if ((url ?? token) !== undefined) throw new UsageError('Give --from, or --url and --token, not both.');

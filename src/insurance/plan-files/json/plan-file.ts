@@ -29,9 +29,14 @@ export class PlanFile {
     this.#maxBytes = maxBytes;
   }
 
+  /** Whether the file is an export with marks and its end. Known when all lines were read. */
+  get isComplete(): boolean {
+    return this.#lastMark?.complete === true;
+  }
+
   /** Whether the file is an export with marks that lacks its end. Known when all lines were read. */
   get isCut(): boolean {
-    return this.#lastMark !== undefined && this.#lastMark.complete !== true;
+    return this.#lastMark !== undefined && !this.isComplete;
   }
 
   /**

@@ -1,0 +1,1 @@
+export { splitJson } from '../../../../src/insurance/plan-files/json/split-json.ts';

@@ -1,0 +1,2 @@
+export * from '../../../local/install.ts';
+export { installPrograms, installPrograms as installPackages } from '../../../local/programs.ts';

@@ -1,0 +1,1 @@
+export { PipelineView as OperationsView } from '../../../../../../src/web/admin/pipeline/view.tsx';

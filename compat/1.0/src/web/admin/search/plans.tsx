@@ -1,0 +1,1 @@
+export { toPlan } from '../../../../../../src/web/admin/console/open-plan.ts';
