@@ -142,10 +142,10 @@ paths:
         - name: variant
           in: query
           description: >-
-            `standard` lists each CMS plan once, in its on-exchange variant. Otherwise, the list also includes
-            off-exchange variants (`attribute=variant:00`) and cost-sharing reduction variants, which only some people
-            qualify for: `02` and `03` for American Indians and Alaska Natives, and `04` to `06` for lower incomes.
-            Plans without variants always match.
+            With `standard`, each CMS plan is listed once, in its on-exchange variant. Without it, the list also has the
+            off-exchange variant (`attribute=variant:00`) and the cost-sharing reduction variants: `02` and `03` for
+            American Indians and Alaska Natives, and `04` to `06` for lower incomes. Plans without variants always
+            match.
           schema: { type: string, enum: [standard] }
         - name: validOn
           in: query
@@ -197,10 +197,10 @@ paths:
           in: query
           description: >-
             Search text, as typed into a search box. A plan matches if each word is in its name, insurer, type, metal
-            level, or state, or begins its HIOS ID. These words match whether joined or apart, and insurers also match
-            by short names such as BCBS. A plan also matches if it covers a service whose name contains the words, or if
-            the text is its ID, including the ID in the imported file. The last word may be incomplete. Case is ignored.
-            Adds `highlights` to each plan.
+            level, or state, or begins its HIOS ID. Spaces between words do not matter, so `bluecross` finds Blue Cross.
+            Insurers also match by short names such as BCBS. A plan also matches if it covers a service whose name
+            contains the words, or if the text is its ID, including the ID in the imported file. The last word may be
+            incomplete. Case is ignored. Adds `highlights` to each plan.
           schema: { $ref: '#/components/schemas/Words' }
         - name: copayMin
           in: query
@@ -208,7 +208,9 @@ paths:
           schema: { $ref: '#/components/schemas/Amount' }
         - name: copayMax
           in: query
-          description: Maximum copay of the plan itself, not of its services. A copay of 0 is unknown, and does not match, if none of the plan's benefits has a price.
+          description: >-
+            Maximum copay of the plan itself, not of its services. If a plan's copay is 0 and none of its benefits has a
+            price, the copay counts as unknown, and the plan does not match.
           schema: { $ref: '#/components/schemas/Amount' }
           example: 23
         - name: deductibleMin
@@ -264,9 +266,8 @@ paths:
           description: >-
             Sort order; `-` means descending. Names sort alphabetically, ignoring case and accents. Plans without the
             value come last, and ties are sorted by `objectId`. `serviceCopay` is the copay for the service that
-            `service` or `serviceName` selects. The last four require `county` and `age`. They are the monthly premium
-            and the yearly cost with no care, with diabetes care, and in the worst case, when the member reaches the
-            out-of-pocket maximum.
+            `service` or `serviceName` selects. `premium` (monthly), `yearWithoutCare`, `yearWithDiabetes`, and
+            `yearAtMost` (the worst case) require `county` and `age`.
           schema:
             type: string
             enum:
@@ -289,8 +290,8 @@ paths:
           explode: true
           description: >-
             Adds the 50 most frequent values of these fields among the matching plans, with their counts. Repeat the
-            parameter for several fields. Each count is what the filter of the same name lists: values that differ only
-            in case are one, and Expanded Bronze also counts as Bronze.
+            parameter for several fields. A count is the number of plans that you get by filtering on that value. So
+            values that differ only in case are counted together, and Expanded Bronze plans also count as Bronze.
           schema:
             type: array
             maxItems: 6
@@ -542,7 +543,7 @@ paths:
           description: The quote.
           headers:
             Cache-Control:
-              description: A census is personal, so no cache may keep its quote.
+              description: A census contains personal information, so its quote must not be cached.
               required: true
               schema: { type: string, const: no-store }
           content:
@@ -816,22 +817,26 @@ paths:
         - `application/json-patch+json`: JSON Patch (RFC 6902), which can remove a service from its list. A failed
           `test` returns 409, and a path that does not exist returns 422. Using `test` requires the `plans:read` scope.
 
-        In a partial plan, each entry of `premiums` is matched like a row of a rate table. One that equals a stored entry
-        changes nothing.
+        **Rates in a partial plan.** To change the rate at age 21 in rating area 10, send
+        `{"premiums": [{"ratingArea": 10, "prices": {"21": 450}}]}`. Each entry of `premiums` that you send is matched
+        to a stored entry and merged into it:
 
-        1. It means stored entries of its `ratingArea`. If it names `counties` or `zipCodes` that some of them have, it
-           means only those.
-        2. Among them, it means the one with its `validFrom` and `validTo`. Without a `validFrom`, that is the entry that
-           has none, or else the only one.
-        3. Its prices replace those of the same ages and tiers, and an age with a new price is no longer unknown. Its
-           places are added. A full set of other prices for only new places becomes a separate entry.
-        4. Other dates make a new period, which takes its days, and any values that it lacks, from the period that it
-           overlaps. An earlier `validTo` without new prices only ends the stored entry.
+        1. **Match by place.** The candidates are the stored entries with the same `ratingArea`. If you send `counties`
+           or `zipCodes` that some of them have, only those remain.
+        2. **Match by period.** The candidate with the same `validFrom` and `validTo` is changed. If you omit
+           `validFrom`, the candidate without one is changed, or else the only candidate.
+        3. **Merge.** Your prices replace those of the same ages and family tiers, and those ages leave `unknownAges`.
+           Your counties and ZIP codes are added. If all of them are new and you send a full set of different prices,
+           they become a separate entry instead.
+        4. **Or add a period.** Dates that match no candidate add an entry, which replaces the days that it overlaps.
+           Values that you omit are copied from the overlapped entry. An earlier `validTo` without new prices only
+           shortens the stored entry.
 
-        The response is 422 `patch-not-applicable`, and names the stored entries, if several match, if a new price would
-        reach places that the entry leaves out, or if it would not be quoted, as in an entry without any county.
+        The response is 422 `patch-not-applicable`, and lists the stored entries, in three cases: several entries match,
+        a new price would also apply to places that you left out, or a new price could never be quoted, as in an entry
+        without counties.
 
-        A benefit whose amounts change while its `text` stays loses that text, which would contradict them.
+        If you change a benefit's amounts but not its `text`, the text is removed, because it would contradict them.
 
         If the result is not a valid plan, nothing changes. `objectId` and `_org` cannot be changed.
       security:
@@ -1375,8 +1380,8 @@ paths:
       tags: [plans]
       summary: Declare a market
       description: >-
-        Replaces each list that you send and keeps the others. Send an empty list to remove one. The last declaration
-        wins.
+        Replaces each list that you send and keeps the others. Send an empty list to remove one. There is no `ETag`
+        check: if two requests send the same list, the later one is kept.
       security:
         - oauth: ['plans:write']
       requestBody:
@@ -1456,7 +1461,8 @@ paths:
           schema: { $ref: '#/components/schemas/County' }
         - name: whatIfIssuer
           in: query
-          description: The insurer whose rates `whatIfPercent` changes, as `issuer` names it in the answer.
+          description: >-
+            The insurer whose rates `whatIfPercent` changes. Use its name as it appears in the response's `issuer`.
           schema: { $ref: '#/components/schemas/Words' }
         - name: whatIfPercent
           in: query
@@ -2264,8 +2270,8 @@ components:
       in: header
       description: >-
         A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request
-        with the same key and preconditions returns the first response and changes nothing. A different change to the
-        plan with the same key is processed as a new request, and the key then refers to that request.
+        with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a
+        different change to the plan, that change is made, and the first response is forgotten.
       schema: { type: string }
       example: 8e03978e-40d5-43e8-bc93-6894a57f9324
     OnBehalfOf:
@@ -2356,7 +2362,9 @@ components:
       required: true
       schema: { $ref: '#/components/schemas/EntityTag' }
     DrugNamesETag:
-      description: Depends only on the names. That of a compressed response ends in `-gzip`, and either matches both.
+      description: >-
+        Identifies the list of names, and changes only when they do. In a compressed response, it ends in `-gzip`.
+        `If-None-Match` accepts it with or without that ending.
       required: true
       schema: { $ref: '#/components/schemas/EntityTag' }
     VaryByEncoding:
@@ -2636,10 +2644,11 @@ components:
       pattern: '^(?!\.{1,2}$)[^\u0000-\u001F\u007F\uD800-\uDFFF\uFFFD]+$'
       x-pattern-words: must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..
       description: >-
-        The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). An ID that another
-        plan uses is rejected with 409 `object-owned`, as is an ID that another organization removed within the past
-        hour. So is a new ID of the form `ORG:ID:YEAR` or `ORG:ID:YEAR:CODE`, which imports make, if it begins with a
-        domain name or contains a HIOS plan ID, unless `ORG` is your organization or you have `plans:admin`.
+        The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). A write gets 409
+        `object-owned` if another plan uses the ID, or if another organization removed it within the past hour. IDs of
+        the form `ORG:ID:YEAR` or `ORG:ID:YEAR:CODE`, which imports create, are reserved if they begin with a domain
+        name or contain a HIOS plan ID. To add a reserved ID, `ORG` must be your organization, or you need
+        `plans:admin`.
       example: 12xvxc345ssdsds-508
       x-index: { type: keyword }
     Position:
@@ -2838,7 +2847,7 @@ components:
         prices: { $ref: '#/components/schemas/AgePrices', description: The monthly rate for one person. }
         tobaccoPrices: { $ref: '#/components/schemas/AgePrices', description: 'The monthly rate for one person who uses tobacco, if it differs.' }
         unknownAges: { $ref: '#/components/schemas/AgeBands', description: 'Ages whose rate is unknown. They are not quoted, rather than quoted at a younger age''s rate.' }
-        unknownTobaccoAges: { $ref: '#/components/schemas/AgeBands', description: The same for tobacco rates. }
+        unknownTobaccoAges: { $ref: '#/components/schemas/AgeBands', description: Ages whose tobacco rate is unknown. }
         lastAge: { type: integer, minimum: 0, maximum: 99, description: 'The oldest age at which a person can buy the plan, if there is a limit.' }
         familyPrices:
           type: object
@@ -2926,8 +2935,8 @@ components:
         outOfPocketLimit: { $ref: '#/components/schemas/Amount', description: 'The out-of-pocket maximum: the most a member pays for covered care in a year, not counting premiums. After that, the plan pays 100%.' }
         familyOutOfPocketLimit: { $ref: '#/components/schemas/Amount' }
         familyDeductiblePerPerson: { $ref: '#/components/schemas/Amount', description: 'The deductible for each person in a family (the embedded deductible), if it differs from `deductible`. Equals `familyDeductible` if the family must meet that first (an aggregate deductible).' }
-        familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/Amount', description: The same for `drugDeductible`. }
-        familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/Amount', description: The same for `outOfPocketLimit`. }
+        familyDrugDeductiblePerPerson: { $ref: '#/components/schemas/Amount', description: 'The drug deductible for each person in a family, if it differs from `drugDeductible`.' }
+        familyOutOfPocketLimitPerPerson: { $ref: '#/components/schemas/Amount', description: 'The out-of-pocket maximum for each person in a family, if it differs from `outOfPocketLimit`.' }
         otherTiers:
           type: array
           maxItems: 10
@@ -3209,9 +3218,10 @@ components:
         updatesBenchmark:
           type: boolean
           description: >-
-            Whether the market itself is changing, so that tax credits should follow. In a declared market, a new silver
-            or dental plan then counts toward the benchmark, and one that is deleted or leaves a county is not reported
-            as missing. The plan needs a `state` and a `planYear`. See `optionalPlans`.
+            Set this when you add or withdraw plans on purpose, so that tax credits follow. In a market that is declared
+            complete, a new silver or dental plan then counts toward the benchmark premium, and one that is deleted or
+            leaves a county is not reported as missing. The plan needs a `state` and a `planYear`. It is added to the
+            market's `optionalPlans`.
     TransactionWrite:
       type: object
       additionalProperties: false
@@ -3222,8 +3232,8 @@ components:
           enum: [put, delete, undo]
           description: >-
             `put` creates or replaces the plan. `undo` reverses one revision and keeps later changes, and also needs the
-            scope `plans:read`. Undoing a creation deletes the plan, unless it has been edited. What is already undone is
-            `unchanged`.
+            scope `plans:read`. Undoing a creation deletes the plan, unless it has been edited. If the revision has
+            already been undone, the outcome is `unchanged`.
         objectId: { $ref: '#/components/schemas/ObjectId' }
         revision:
           type: integer
@@ -3259,8 +3269,8 @@ components:
           format: int64
           minimum: 0
           description: >-
-            The revision of this write. If it is `unchanged`, and in a dry run, the plan's current revision, or 0 if
-            there is no plan.
+            The revision that this write created. In a dry run, or if the outcome is `unchanged`, it is the plan's
+            current revision instead, or 0 if the plan does not exist.
     Manifest:
       type: object
       additionalProperties: false
@@ -3437,9 +3447,9 @@ components:
         optionalPlans:
           type: array
           description: >-
-            Plans that count toward the benchmark wherever they are sold, and are never reported as missing. A
-            transaction with `updatesBenchmark` adds to this list. Sending `benchmarkPlans` without it removes the plans
-            that those name.
+            Plans that count toward the benchmark premium wherever they are sold, but are never reported as missing. A
+            transaction with `updatesBenchmark` adds to this list. If you send `benchmarkPlans` without `optionalPlans`,
+            the plans that you list there are removed from this list.
           maxItems: 5000
           items: { $ref: '#/components/schemas/ObjectId' }
         zipCodes:
@@ -3484,8 +3494,9 @@ components:
               fingerprints:
                 type: array
                 description: >-
-                  Written by imports: for each of the `counties`, a hash of the values that agreed. Without it, `agrees`
-                  lasts until a plan is written after the organization's last declaration.
+                  Lets Planbase notice later edits. For each of the `counties`, imports write a hash of the values that
+                  agreed with the landscape file. Without hashes, a county counts as edited as soon as one of its plans
+                  is written after the organization's latest declaration.
                 maxItems: 400
                 items: { type: integer, format: int64, minimum: 0, maximum: 4294967295 }
     PlanSource:
@@ -3503,7 +3514,9 @@ components:
         isEdited: { type: boolean, description: 'Present and true if the plans agreed with the landscape file, but have been edited since. `landscape` is then `unchecked`.' }
     DrugLists:
       type: object
-      description: An insurer's drug lists in one state and plan year. They share one sequence of drugs and one set of terms.
+      description: >-
+        An insurer's drug lists (formularies) in one state and plan year. To save space, the drugs are listed once in
+        `rxcuiSteps`, and the tiers and restrictions once in `terms`. Each of the `lists` refers to them by position.
       additionalProperties: false
       required: [date, rxcuiSteps, terms, lists]
       example:
@@ -3514,7 +3527,7 @@ components:
       properties:
         date: { $ref: '#/components/schemas/Day', description: 'When the insurer''s files were last changed. With `isUndated`, it is only the day on which they were read.' }
         isUndated: { type: boolean, description: 'Whether the files have no date. If so, quotes have no `drugListDate`.' }
-        lacksYears: { type: boolean, description: 'Whether the files do not say which plan year they are for. If both years'' lists lack it, a renewal never says that nothing changes.' }
+        lacksYears: { type: boolean, description: 'True if the files do not say which plan year they are for. If that is so in two years in a row, both may be the same list, so a renewal does not report that a drug''s coverage is unchanged.' }
         isPartial: { type: boolean, description: 'Whether some drugs could not be read, or a list is implausibly short. If so, the coverage of a drug that a list lacks is unknown.' }
         rxcuiSteps:
           type: array
@@ -3550,7 +3563,9 @@ components:
                 items: { type: string, minLength: 14, maxLength: 14, pattern: '^[0-9]{5}[A-Z]{2}[0-9]{7}$', x-pattern-words: must be a HIOS plan ID of 14 characters }
               terms:
                 type: array
-                description: For each drug, the position of its `terms`, counted from 1. With 0, this list lacks the drug.
+                description: >-
+                  One number for each drug in `rxcuiSteps`: the position of its entry in the top-level `terms`, counted
+                  from 1, or 0 if the drug is not on this list.
                 maxItems: 50000
                 items: { type: integer, format: int32, minimum: 0, maximum: 2000 }
     DrugNames:
@@ -3584,7 +3599,7 @@ components:
                     rxcui: { $ref: '#/components/schemas/Rxcui' }
                     strength: { $ref: '#/components/schemas/Words', description: The strength and the form. }
                     genericRxcui: { $ref: '#/components/schemas/Rxcui', description: The generic of a brand. }
-                    medicine: { $ref: '#/components/schemas/Rxcui', description: 'The same for all brands and packages of one ingredient, strength and form, such as two sizes of an inhaler. Defaults to `genericRxcui`, or else `rxcui`.' }
+                    medicine: { $ref: '#/components/schemas/Rxcui', description: 'A code that all brands and packages of one ingredient, strength, and form share, such as two sizes of an inhaler. Defaults to `genericRxcui`, or else `rxcui`.' }
                     isSuppressed: { type: boolean, description: 'Whether RxTerms advises against offering it in a search. Its code can still be quoted.' }
                     isRetired: { type: boolean, description: 'Whether the code is obsolete, so that lists may have the drug under a newer one.' }
     Rxcui:
@@ -3605,7 +3620,7 @@ components:
         market: { type: string, enum: [individual, small-group] }
         quarter: { type: integer, format: int32 }
         age: { type: integer, format: int32 }
-        source: { $ref: '#/components/schemas/PlanSource', description: '`landscape` is `differs` if any of the counties differs.' }
+        source: { $ref: '#/components/schemas/PlanSource', description: Where the plans come from. Its `landscape` is `differs` if that is so in any of the counties. }
         ratingAreas:
           type: array
           items:
@@ -3613,20 +3628,22 @@ components:
             additionalProperties: false
             required: [ratingArea, counties, benchmarks]
             properties:
-              ratingArea: { type: integer, format: int32, description: 'Where plans name different areas for a place, the one that most name.' }
-              counties: { type: array, items: { $ref: '#/components/schemas/County' }, description: Those in which stored plans are sold. }
+              ratingArea: { type: integer, format: int32, description: 'The rating area''s number. If plans disagree about which area a county or ZIP code is in, it is assigned to the area that most of their rates name.' }
+              counties: { type: array, items: { $ref: '#/components/schemas/County' }, description: The area's counties in which stored plans are sold. }
               benchmarks:
                 type: array
-                description: A benchmark belongs to a county or ZIP code, so an area can have several. Empty for small groups.
+                description: >-
+                  The area's benchmark premiums. There can be several, because the benchmark is determined for each
+                  county or ZIP code. Empty for the small-group market.
                 items:
                   type: object
                   additionalProperties: false
                   required: [counties]
                   properties:
-                    counties: { type: array, items: { $ref: '#/components/schemas/County' }, description: A county whose benchmark differs by ZIP code is listed with each one. }
-                    premium: { $ref: '#/components/schemas/Dollars', description: 'For essential health benefits only, as in a quote.' }
+                    counties: { type: array, items: { $ref: '#/components/schemas/County' }, description: The counties that have this benchmark. A county whose benchmark differs by ZIP code appears under each of its benchmarks. }
+                    premium: { $ref: '#/components/schemas/Dollars', description: 'The monthly benchmark premium. As in a quote, it counts only essential health benefits.' }
                     reason: { $ref: '#/components/schemas/NoBenchmarkReason', description: Why there is no `premium`. }
-                    objectId: { type: string, description: 'The benchmark plan, or the plan that is the reason.' }
+                    objectId: { type: string, description: 'The benchmark plan. With a `reason`, the plan that keeps the benchmark from being calculated.' }
         assumptions: { type: array, items: { $ref: '#/components/schemas/Note' }, description: What is missing or assumed. Show these with the ranks. }
         items:
           type: array
@@ -3653,8 +3670,8 @@ components:
       required: [ratingArea, countyCount, isWholeArea]
       properties:
         ratingArea: { type: integer, format: int32 }
-        countyCount: { type: integer, format: int32, description: The number of the area's counties in all or part of which the plan is sold. }
-        isWholeArea: { type: boolean, description: Whether it is sold wherever in the area any stored plan is. }
+        countyCount: { type: integer, format: int32, description: 'The number of the area''s counties in which the plan is sold, even if only in part of the county.' }
+        isWholeArea: { type: boolean, description: True if the plan is sold in every part of the area in which any stored plan is sold. }
         premium: { $ref: '#/components/schemas/Dollars' }
         noPremium: { type: string, enum: [needs-zip-code, unknown-rate, no-family-tier, missing-variant], description: 'Why there is no premium, and so no comparison.' }
         rank: { type: integer, format: int32, description: '1 is the lowest premium of the metal level. Ties share a rank: 1, 2, 2, 4. Absent without a metal level.' }
@@ -3663,7 +3680,9 @@ components:
         aboveLowest: { $ref: '#/components/schemas/Dollars' }
         aboveBenchmark:
           type: object
-          description: The premium minus the benchmark, wherever in the area the plan is sold. A benchmark counts only essential health benefits, so even its own plan can be above it.
+          description: >-
+            The plan's premium minus the benchmark premium. It is a range, because the benchmark can vary within the
+            area. The benchmark counts only essential health benefits, so the benchmark plan itself can be above it.
           additionalProperties: false
           required: [min, max]
           properties:
@@ -3673,8 +3692,9 @@ components:
         previous:
           type: array
           description: >-
-            Last year's plan in the same places, according to the stored crosswalk or else the same id. If several plans were
-            merged into this one, only the one with the same id is listed; if none has it, all are. Empty if none is stored.
+            The previous year's plans that renew into this one in the same places, according to the stored crosswalk or
+            else by having the same ID. If several plans were merged into this one and one of them has the same ID, only
+            that one is listed. Empty if none is stored.
           items:
             type: object
             additionalProperties: false
@@ -3693,13 +3713,13 @@ components:
       additionalProperties: false
       required: [people]
       properties:
-        planYear: { type: integer, minimum: 1900, maximum: 2999, description: 'Defaults to the year of `effectiveDate`, or the year after that of `currentPlan`, or else the newest year in which the county has this kind of plan. Real plans outrank fictional ones, and a year whose market is not declared complete, or whose law is unknown, gives way to an earlier complete one. If that one is over, it needs more than twice as many plans.' }
+        planYear: { type: integer, minimum: 1900, maximum: 2999, description: 'The plan year to quote. Defaults to the year of `effectiveDate`, or else to the year after that of `currentPlan`. Without either, Planbase takes the newest year in which the county has such plans, preferring real plans to fictional ones. It prefers an earlier year whose market is declared complete in two cases. One is that the quote needs a tax credit, and Planbase lacks the newest year''s figures. The other is that the newest year''s market is not declared complete, for example because only a few plans have been copied to it. In that second case, a year that has already ended is chosen only if it has more than twice as many plans as the newest year.' }
         effectiveDate: { $ref: '#/components/schemas/Day', description: 'The first day of coverage. An individual plan ends on December 31, so a later start has fewer `months`. Without it, coverage lasts 12 months, at each plan''s earliest rates for the year.' }
         county: { $ref: '#/components/schemas/County' }
         zipCode: { type: string, minLength: 5, maxLength: 5, pattern: '^[0-9]{5}$', x-pattern-words: must be five digits }
         org: { $ref: '#/components/schemas/Org', description: Whose plans to quote. Defaults to your own organization. }
         income: { type: number, format: double, minimum: 0, maximum: 100000000, description: 'The household''s expected modified adjusted gross income (MAGI) for the year, in dollars. Without it, no credit is calculated.' }
-        monthlyIncome: { type: number, format: double, minimum: 0, maximum: 100000000, description: 'The household''s current monthly income, in dollars, if it has changed during the year. It decides only Medicaid and CHIP; the credit follows `income`, which it requires.' }
+        monthlyIncome: { type: number, format: double, minimum: 0, maximum: 100000000, description: 'The household''s current monthly income, in dollars, if it has changed during the year. It is used only for Medicaid and CHIP eligibility. Requires `income`, on which the tax credit is based.' }
         jobOffer:
           type: object
           description: >-
@@ -3709,14 +3729,14 @@ components:
           required: [employee]
           properties:
             employee: { type: integer, minimum: 0, maximum: 19, description: 'The position in `people` of the person with the job, counted from 0.' }
-            employeePremium: { $ref: '#/components/schemas/MonthlyPrice', description: What the employee would pay each month for the job's cheapest plan that covers only the employee. It decides for the employee. }
-            familyPremium: { $ref: '#/components/schemas/MonthlyPrice', description: 'The same for the whole family, including the employee. It decides for everyone else.' }
+            employeePremium: { $ref: '#/components/schemas/MonthlyPrice', description: What the employee would pay each month for the job's cheapest employee-only plan. It determines whether the offer is affordable for the employee. }
+            familyPremium: { $ref: '#/components/schemas/MonthlyPrice', description: What the employee would pay each month for the job's cheapest plan that covers the whole family. It determines whether the offer is affordable for the other family members. }
         householdSize: { type: integer, minimum: 1, maximum: 50, description: 'Everyone on the tax return, including people who are not listed. Defaults to the number of `people`.' }
         people: { type: array, minItems: 1, maxItems: 20, items: { $ref: '#/components/schemas/QuotePerson' } }
         benchmark: { $ref: '#/components/schemas/MonthlyPrice', description: 'The monthly benchmark premium, if you know it. Requires `income`.' }
         credit: { $ref: '#/components/schemas/MonthlyPrice', description: 'The monthly tax credit, if you know it. Add `income` to get cost-sharing reductions, too.' }
         currentPlan: { $ref: '#/components/schemas/ObjectId', description: 'The household''s plan in the year before `planYear`, which adds `renewal`. Without its variant, as in `example.com:99901TX0010003:2026`, it means the variant that the household qualified for.' }
-        previousIncome: { type: number, format: double, minimum: 0, maximum: 100000000, description: 'The income in the year of `currentPlan`. Defaults to `income`, which it requires.' }
+        previousIncome: { type: number, format: double, minimum: 0, maximum: 100000000, description: 'The household''s income in the year of `currentPlan`. Requires `income`, and defaults to it.' }
         hasCatastrophicExemption: { type: boolean, description: 'Whether the household has a hardship or affordability exemption. If so, the quote includes catastrophic plans even if someone is 30 or older.' }
         coverage: { type: string, enum: [medical, dental], description: Defaults to `medical`. }
         market: { type: string, enum: [individual, small-group], description: Defaults to `individual`. }
@@ -3753,10 +3773,10 @@ components:
       properties:
         age: { type: integer, minimum: 0, maximum: 120, description: Age on the first day of coverage. }
         needsCoverage: { type: boolean, description: 'Defaults to true. False for someone on the tax return who buys nothing, such as a spouse covered at work. That person counts toward the household size, but not toward the premium, the benchmark or the care.' }
-        hasOtherPlan: { type: boolean, description: 'True for someone on the tax return who enrolls in another Marketplace plan. Requires `needsCoverage: false`. That person counts toward the benchmark, and this quote gets only its part of the household''s credit, in proportion to the benchmark premiums.' }
-        isCreditEligible: { type: boolean, description: 'Defaults to true. False for someone who buys the plan but can''t get a tax credit: after declining affordable coverage from an employer, after losing Medicaid under the work requirement, or because of an immigration status. That person is in the premium but not in the benchmark, a plan''s credit is at most the others'' premium, and nobody on the policy gets income-based cost-sharing reductions.' }
+        hasOtherPlan: { type: boolean, description: 'True for someone on the tax return who enrolls in another Marketplace plan. Requires `needsCoverage: false`. The household''s credit is calculated with that person, and is then split between the two policies in proportion to their benchmark premiums. The quote shows this policy''s part.' }
+        isCreditEligible: { type: boolean, description: 'Defaults to true. False for someone who buys the plan but can''t get a tax credit: after declining affordable coverage from an employer, after losing Medicaid under the work requirement, or because of an immigration status. That person counts toward the premium, but not toward the benchmark premium. The credit pays only for the other people''s part of the premium, and nobody on the policy gets income-based cost-sharing reductions.' }
         wasCreditEligible: { type: boolean, description: 'For a renewal: whether this person could get a tax credit in the year of `currentPlan`. Defaults to true if that plan is Silver 73, 87, or 94 or has zero cost sharing, and otherwise to `isCreditEligible`.' }
-        isPregnant: { type: boolean, description: 'The state''s Medicaid limit for pregnancy then applies to this person, with a household that is one larger. The household size for the credit stays the same. With a `currentPlan`, she keeps her credit unless you set her `program`.' }
+        isPregnant: { type: boolean, description: 'Applies the state''s Medicaid income limit for pregnancy to this person, and counts the unborn child in the household size for that test only. In a renewal (`currentPlan`), a person who would qualify only through the pregnancy keeps the tax credit, unless you set `program`.' }
         usesTobacco: { type: boolean }
         isTribalMember: { type: boolean, description: A member of a federally recognized tribe or an Alaska Native corporation shareholder. }
         relationship:
@@ -3782,7 +3802,7 @@ components:
       required: [service]
       properties:
         service: { $ref: '#/components/schemas/ServiceCode' }
-        count: { type: integer, minimum: 0, maximum: 1000, description: 'Visits, stays, or prescriptions in 12 months. Defaults to 1. Fewer `months` have their share of it, but at least one.' }
+        count: { type: integer, minimum: 0, maximum: 1000, description: 'Visits, stays, or prescriptions in 12 months. Defaults to 1. If coverage lasts fewer `months`, the count is prorated, but is at least 1.' }
         days: { type: integer, minimum: 1, maximum: 366, description: 'The length of each stay, for daily copays. Defaults to 1, and in the expected cost to 1.6.' }
         price: { type: number, format: double, minimum: 0, maximum: 10000000, description: 'The allowed amount for one visit, whole stay or prescription. Required unless the service has a default price.' }
     Prescription:
@@ -3791,8 +3811,8 @@ components:
       required: [rxcui]
       properties:
         rxcui: { $ref: '#/components/schemas/Rxcui' }
-        fills: { type: integer, minimum: 0, maximum: 1000, description: 'Fills in 12 months, each at the cost sharing of a one-month supply. Defaults to 12. Fewer `months` have their share of it, but at least one.' }
-        price: { type: number, format: double, minimum: 0, maximum: 10000000, description: The full price of one fill. A plain copay needs none. }
+        fills: { type: integer, minimum: 0, maximum: 1000, description: 'Fills in 12 months, each at the cost sharing of a one-month supply. Defaults to 12. If coverage lasts fewer `months`, the count is prorated, but is at least 1.' }
+        price: { type: number, format: double, minimum: 0, maximum: 10000000, description: The full price of one fill. Not needed if the plan charges only a copay for the drug. }
     QuotedDrug:
       type: object
       description: How a plan covers one person's drug. An absent restriction is unknown.
@@ -3806,8 +3826,9 @@ components:
           type: string
           enum: [listed, generic-listed, not-listed, unknown]
           description: >-
-            `generic-listed`: the list has only the drug's generic, which the other properties then describe. `unknown`: no
-            list is loaded for the plan, or it lacks the code but may have the drug under another.
+            Whether the drug is on the plan's drug list. `generic-listed`: only its generic is, and the other properties
+            describe that generic. `unknown`: no list is loaded for the plan, or the list lacks this code but may have
+            the drug under another.
         alternative:
           type: object
           description: 'With `generic-listed`, the generic that the list has.'
@@ -3816,31 +3837,33 @@ components:
           properties:
             rxcui: { type: string }
             name: { type: string }
-        listedAs: { type: string, example: ELIQUIS, description: 'With `listed`, what the list has instead of this code: a brand of this ingredient, or another size of its pen or inhaler.' }
+        listedAs: { type: string, example: ELIQUIS, description: 'With `listed`, the product that the list has in place of the requested one: a brand of the same ingredient, or another size of the pen or inhaler.' }
         tier: { type: string, example: PREFERRED-BRAND, description: As the insurer writes it. Several tiers are joined with commas. }
-        service: { type: string, example: preferred-brand-drugs, description: 'The benefit that the tier selects, if its words say which. A preventive tier has none, and costs nothing.' }
+        service: { type: string, example: preferred-brand-drugs, description: 'The code of the plan''s benefit for this tier, such as `generic-drugs`. Absent if the tier''s name does not identify one, and for a preventive tier, which costs nothing.' }
         needsPriorAuthorization: { type: boolean, description: Whether the insurer must approve the drug first. }
         needsStepTherapy: { type: boolean, description: Whether a cheaper drug must be tried first. }
         hasQuantityLimit: { type: boolean }
-        cost: { $ref: '#/components/schemas/Dollars', description: 'What the year''s fills add to the cost of care, after the care that comes before them.' }
+        cost: { $ref: '#/components/schemas/Dollars', description: 'What the year''s fills add to the cost of care. They are priced after the person''s other care, which may already have met the deductible.' }
         costUnknownReason:
           type: string
           enum: [needs-price, needs-generic-price, unknown-tier, unknown-cost-sharing, unknown-coverage]
           description: Why `cost` is absent. With `needs-generic-price`, quote the generic with its own price.
-        estimatedCost: { $ref: '#/components/schemas/Dollars', description: 'An estimate for the year, in whole dollars: this drug''s share of what the person''s drugs cost without other care. If the coverage is `unknown`, it holds only if the drug is covered.' }
+        estimatedCost: { $ref: '#/components/schemas/Dollars', description: 'An estimate of the drug''s yearly cost, in whole dollars. It prices the person''s drugs together, without any other care, and is this drug''s share. If `coverage` is `unknown`, it assumes that the drug is covered.' }
         firstMonthCost: { $ref: '#/components/schemas/Dollars', description: 'An estimate for the first month, in whole dollars. Only if a deductible makes it at least twice the monthly average of `estimatedCost`, and at least $50 more.' }
         estimate:
           type: object
-          description: What `estimatedCost` and the expected cost assume. Absent if `cost` is known, and they assume neither a price nor a benefit nor a cap.
+          description: >-
+            The assumptions behind `estimatedCost` and the expected cost. Absent if `cost` is known and no price,
+            benefit, or insulin cap had to be assumed.
           additionalProperties: false
           required: [price, priceSource, isServiceAssumed]
           properties:
             price: { $ref: '#/components/schemas/Dollars', description: The full price of one fill. }
-            priceSource: { type: string, enum: [request, typical, typical-specialty], description: 'Specialty prices vary widely. If the plan does not cover such a drug, show that instead of the plan''s totals.' }
+            priceSource: { type: string, enum: [request, typical, typical-specialty], description: 'Where `price` comes from: the request, or a typical price. Real specialty prices vary widely, so if a plan does not cover a `typical-specialty` drug, tell the shopper that rather than showing the plan''s totals.' }
             service: { type: string, example: preferred-brand-drugs, description: The benefit that pays. Absent if the drug is free or not covered. }
-            isServiceAssumed: { type: boolean, description: 'Whether the benefit is inferred from the tier''s number, its other drugs or the kind of drug.' }
-            otherService: { type: string, description: Another benefit that the tier may mean. }
-            otherCost: { $ref: '#/components/schemas/Dollars', description: 'The estimate with `otherService`, or in the cheaper of two tiers.' }
+            isServiceAssumed: { type: boolean, description: 'True if the drug list does not say which benefit pays, so that `service` is inferred from the tier''s number, the tier''s other drugs, or the kind of drug.' }
+            otherService: { type: string, description: 'With an assumed `service`, another benefit that might pay instead.' }
+            otherCost: { $ref: '#/components/schemas/Dollars', description: 'What `estimatedCost` would be with `otherService`, or in the cheaper tier if the list gives the drug two.' }
             insulinCap: { $ref: '#/components/schemas/Dollars', description: The state's cap on a month of this insulin. }
     ServiceCode:
       type: string
@@ -3872,7 +3895,7 @@ components:
       required: [planYear, county, countyName, state, needsZipCode, people, items, total, leftOut, leftOutTotal, assumptions, disclaimer]
       properties:
         planYear: { type: integer, format: int32 }
-        months: { type: integer, format: int32, minimum: 1, maximum: 12, example: 12, description: 'The months of coverage: from that of `effectiveDate` through December, and otherwise 12. Small-group plans always have 12. Every yearly cost, saving and worst case counts this many months, with the whole deductible and out-of-pocket maximum. Earlier versions leave it out.' }
+        months: { type: integer, format: int32, minimum: 1, maximum: 12, example: 12, description: 'The number of months of coverage: from the month of `effectiveDate` through December. It is 12 without an `effectiveDate`, and for small-group plans. Every yearly cost, saving, and worst case covers this many months. The deductible and the out-of-pocket maximum are not prorated.' }
         county: { $ref: '#/components/schemas/County' }
         countyName: { type: string, example: 'Harris County, TX' }
         state: { type: string, example: TX }
@@ -3906,10 +3929,12 @@ components:
                 type: array
                 items: { type: string, enum: [yearlyCost, netPremium, worstCase, worstCaseNearLowestCost, expectedYearlyCost, costOfAnotherInsurer] }
                 description: >-
-                  The rules by which this plan was picked. A quote with expected costs has only the last three: the lowest worst
-                  case among the plans within $250 of the lowest expected cost, the lowest expected cost, and the lowest
-                  among the other insurers. Any other quote has only the first three. Empty if only `isReducedSilver` applies.
-              isReducedSilver: { type: boolean, description: 'True for the Silver 87 or 94 plan with the lowest expected cost, or without expected costs the lowest `yearlyCost`. A household that qualifies for one always has it among its picks, if need be in place of the third. Otherwise absent.' }
+                  Why this plan was picked. A quote with expected costs uses `expectedYearlyCost` (the lowest expected
+                  cost), `worstCaseNearLowestCost` (the lowest worst case among the plans within $250 of that), and
+                  `costOfAnotherInsurer` (the lowest expected cost among the other insurers). Any other quote uses
+                  `yearlyCost`, `netPremium`, and `worstCase`, each for the plan with the lowest such amount. Empty if
+                  the plan was picked only for `isReducedSilver`.
+              isReducedSilver: { type: boolean, description: 'True for the best Silver 87 or Silver 94 plan, and otherwise absent. The best is the one with the lowest expected cost, or the lowest `yearlyCost` in a quote without expected costs. A household that qualifies for such a plan always has it among its picks, where it may replace the third pick.' }
               item: { $ref: '#/components/schemas/QuoteItem' }
         byIncome:
           type: array
@@ -3989,10 +4014,13 @@ components:
           type: string
           enum: [same-plan, other-plan, other-insurer, unknown-premium, ended, not-stored, not-offered, needs-zip-code, ambiguous]
           description: >-
-            The first four name a successor. `ended`: the crosswalk says that there is none. `not-stored`: none is stored, which does
-            not mean that the plan ends. `not-offered`: this household cannot buy it. `ambiguous`: the crosswalk lists several.
+            `same-plan`, `other-plan`, and `other-insurer` say what the successor is. `unknown-premium`: there is a
+            successor, but it cannot be priced. `ended`: the crosswalk says that there is no successor. `not-stored`: no
+            successor is stored, which does not mean that the plan ends. `not-offered`: this household cannot buy the
+            successor. `needs-zip-code`: the successor differs within the county. `ambiguous`: the crosswalk lists
+            several.
         detail: { type: string, description: 'The result, in words for the shopper.' }
-        hasInsurerLeft: { type: boolean, description: 'True if the market is declared to be whole, and the current insurer has no plan on the exchange in the county. Otherwise absent.' }
+        hasInsurerLeft: { type: boolean, description: 'True if the market is declared complete, and the current insurer has no plan on the exchange in the county. Otherwise absent.' }
         objectId: { type: string, description: 'The successor, in the variant that this household gets. An off-exchange plan renews off-exchange.' }
         planName: { type: string }
         issuer: { type: string }
@@ -4016,18 +4044,21 @@ components:
                 type: array
                 items: { type: string, enum: [similar, similarOfSameInsurer, similarOfAnotherInsurer, worstCaseNearLowestCost, expectedYearlyCost, costOfAnotherInsurer] }
                 description: >-
-                  The rules by which this plan was chosen. The first three are the lowest expected cost, or without one the lowest
-                  premium, among the plans of the same metal level that cover about as much, including the household's drugs. The
-                  others are as in `picks`. It may be empty for the best choice.
+                  Why this plan was chosen. A similar plan has the same metal level and covers about as much, including
+                  the household's drugs. `similar`, `similarOfSameInsurer`, and `similarOfAnotherInsurer` mark the one
+                  with the lowest expected cost, or the lowest premium in a quote without expected costs. The other
+                  values mean the same as in `picks`. Can be empty for the plan with `isBestChoice`.
               isBestChoice:
                 type: boolean
                 description: >-
-                  True for at most one plan. It saves more than $250 in expected cost against the successor, costs no more in a bad
-                  year or at worst, and keeps the household's drugs covered, and no other plan beats it in that way. Without a
-                  successor, it is the similar plan, or one that beats that. It knows nothing about doctors.
+                  True for the plan to switch to, if there is one. Compared with the successor, it saves more than $250
+                  in expected cost, costs no more in a bad year or in the worst case, and keeps the household's drugs
+                  covered. No other plan is better than it by the same test. If there is no successor, the `similar`
+                  plan is the best choice, unless another plan is better by that test. Doctors and networks are not
+                  considered.
               item: { $ref: '#/components/schemas/QuoteItem' }
               monthlySaving: { type: number, format: double, description: The successor's `netPremium` minus this plan's. Negative if this plan costs more. }
-              yearlySaving: { type: number, format: double, description: The same for `expectedYearlyCost`. }
+              yearlySaving: { type: number, format: double, description: The successor's `expectedYearlyCost` minus this plan's. }
         previous:
           type: object
           description: The current plan, with everyone a year younger, and with that year's rates, benchmark and tax rules.
@@ -4049,11 +4080,13 @@ components:
             subsidy: { $ref: '#/components/schemas/Subsidy' }
         carriedOver:
           type: object
-          description: What the current plan shows about the household, where the request does not say. The whole quote assumes it, and `notes` has it in words.
+          description: >-
+            Facts about the household that the request leaves out, and that Planbase infers from the current plan. They
+            apply to the whole quote, and `notes` explains them.
           additionalProperties: false
           properties:
-            tribalMembers: { type: array, items: { type: integer, format: int32 }, description: 'The positions in `people` of those who count as `isTribalMember`, because of variant 02 or 03.' }
-            withoutProgram: { type: array, items: { type: integer, format: int32 }, description: 'The positions of those whose `program` counts as `none`, because of variant 02, 04, 05 or 06.' }
+            tribalMembers: { type: array, items: { type: integer, format: int32 }, description: 'The positions in `people` of those who are assumed to be tribal members, because the current plan is variant 02 or 03.' }
+            withoutProgram: { type: array, items: { type: integer, format: int32 }, description: 'The positions in `people` of those who are assumed not to qualify for a public program, because the current plan is variant 02, 04, 05, or 06.' }
             hasCatastrophicExemption: { type: boolean, description: 'True if someone had the catastrophic plan at 30 or older. They need the exemption again.' }
         drugs:
           type: array
@@ -4063,7 +4096,7 @@ components:
             additionalProperties: false
             required: [change, previous, next]
             properties:
-              change: { type: string, enum: [loses-coverage, gains-coverage, other-tier, new-restriction, none, unknown], description: A brand loses coverage even if its generic stays listed. }
+              change: { type: string, enum: [loses-coverage, gains-coverage, other-tier, new-restriction, none, unknown], description: 'How the coverage changes. A brand that leaves the list counts as losing coverage, even if its generic stays listed.' }
               previous: { $ref: '#/components/schemas/QuotedDrug', description: Without a cost. }
               next: { $ref: '#/components/schemas/QuotedDrug', description: Without a cost. }
         notes: { type: array, items: { $ref: '#/components/schemas/Note' }, description: 'What was assumed, and why an amount is absent.' }
@@ -4085,7 +4118,7 @@ components:
         issuerCount: { type: integer, format: int32, description: How many insurers offer them. }
         povertyLine: { $ref: '#/components/schemas/Dollars' }
         povertyPercent: { type: integer, format: int32, description: Income as a whole-number percentage of the federal poverty level. }
-        incomeFloor: { $ref: '#/components/schemas/Dollars', description: 'The lowest yearly income that gets a credit, which is the poverty line. A household below it that has no other program gets the distance in `assumptions`.' }
+        incomeFloor: { $ref: '#/components/schemas/Dollars', description: 'The lowest yearly income that gets a credit, which is the poverty line. If the household is below it and has no public program, a note in `assumptions` says by how much.' }
         isCoverageGap: { $ref: '#/components/schemas/IsCoverageGap' }
         incomeLimit: { $ref: '#/components/schemas/Dollars', description: 'The highest yearly income that gets a credit. Absent in a year without a limit. Within 10% of it, `assumptions` has a warning.' }
         applicablePercentage: { type: number, format: double, example: 6.6, description: The percentage of income that the household is expected to pay for the benchmark plan. The credit uses it without rounding. }
@@ -4108,7 +4141,9 @@ components:
     SubsidyStatus:
       type: string
       enum: [estimated, income-too-low, income-too-high, other-program, unknown-year, unknown-state, no-benchmark, not-eligible]
-      description: Unless it is `estimated`, plans are shown at full price. `not-eligible` occurs only with `isCreditEligible`.
+      description: >-
+        Whether a tax credit was calculated, or why not. Unless it is `estimated`, plans are shown at full price.
+        `not-eligible` means that everyone who buys the plan has `isCreditEligible: false` or an affordable `jobOffer`.
     IsCoverageGap:
       type: boolean
       description: True if the income is too low for a credit, in a state where a low income alone does not qualify an adult for Medicaid. Otherwise absent.
@@ -4123,10 +4158,12 @@ components:
         issuer: { type: string }
         metalLevel: { type: string }
         repayment: { $ref: '#/components/schemas/Dollars', description: 'What the household would owe with its taxes if it took this plan''s credit until the end of the year, and its income turned out to be above `subsidy.incomeLimit`. It includes the credit of people with `hasOtherPlan`. Absent without a credit or a limit.' }
-        ranges: { type: array, items: { $ref: '#/components/schemas/IncomeRange' }, description: 'From an income of 0 up, without gaps. They are the same for every plan.' }
+        ranges: { type: array, items: { $ref: '#/components/schemas/IncomeRange' }, description: 'Consecutive income ranges, starting at $0. Every plan has the same ranges.' }
     IncomeRange:
       type: object
-      description: Yearly incomes at which the household has the same programs and silver variant, and either has a credit or has none.
+      description: >-
+        A range of yearly incomes within which the household's public programs and silver variant stay the same, as does
+        whether it gets a tax credit.
       additionalProperties: false
       required: [from, isCurrent, status, programs, silverVariant, prices]
       properties:
@@ -4144,9 +4181,9 @@ components:
         prices:
           type: array
           description: >-
-            Exact monthly amounts, lowest income first: at both ends of the range, at the request's `income`, and at round
-            incomes, of which all ranges together have at most 101. The amounts are absent if the credit is unknown,
-            everyone has a public program, or the plan cannot be priced.
+            Exact monthly amounts at sample incomes, lowest income first. The samples are both ends of the range, the
+            request's `income`, and round incomes in between (at most 101 in all ranges together). The amounts are
+            absent if the credit is unknown, everyone has a public program, or the plan cannot be priced.
           items:
             type: object
             additionalProperties: false
@@ -4203,7 +4240,7 @@ components:
         isStandardized: { type: boolean, description: 'Whether this is a standardized plan, whose cost sharing is set by CMS.' }
         needsReferral: { type: boolean, description: Whether seeing a specialist requires a referral. }
         hasChildDental: { type: boolean, description: 'Whether the plan covers checkups, basic dental care, and major dental care for children.' }
-        hasAdultDental: { type: boolean, description: The same for adults. }
+        hasAdultDental: { type: boolean, description: 'Whether the plan covers checkups, basic dental care, and major dental care for adults.' }
         documents: { $ref: '#/components/schemas/Documents' }
         services: { $ref: '#/components/schemas/QuotedServices' }
         notes: { type: array, items: { $ref: '#/components/schemas/Note' }, description: What the shopper should know about these figures. }
@@ -4298,7 +4335,7 @@ components:
       properties:
         kind: { type: string, enum: [small-group, ichra] }
         planYear: { type: integer, format: int32 }
-        source: { $ref: '#/components/schemas/PlanSource', description: 'For several counties, what holds for all of them: the oldest date, and `differs` if any differs.' }
+        source: { $ref: '#/components/schemas/PlanSource', description: 'Where the plans come from. For several counties, `date` is the oldest, and `landscape` is `differs` if that is so in any of them.' }
         employees:
           type: array
           description: In the order of the request. All properties but `error` are for an ICHRA.
@@ -4312,7 +4349,7 @@ components:
               lowestSilver: { $ref: '#/components/schemas/Dollars', description: 'The full premium of the lowest-cost silver plan on the exchange, for the employee alone, without tobacco.' }
               plan:
                 type: object
-                description: That plan.
+                description: The lowest-cost silver plan.
                 additionalProperties: false
                 required: [objectId]
                 properties:
@@ -4421,8 +4458,8 @@ components:
     MeantText:
       type: string
       description: >-
-        Only with `include=meant`, if the text had typos: the corrected text, which was searched for instead. Numbers
-        and IDs are never corrected.
+        The corrected text that was searched for instead of yours. Only with `include=meant`, and only if your text had
+        typos. Numbers and IDs are never corrected.
       example: blue shield
     NextCursor:
       type: string
@@ -4497,7 +4534,9 @@ components:
               name: { type: string, example: Primary care visit }
         planNames:
           type: array
-          description: Only with `include=meant`. Names of plans that `q` finds, other than by a service.
+          description: >-
+            Only with `include=meant`. The names of plans that `listPlans` finds with this text as `q`, except those
+            that match only by a service.
           maxItems: 20
           items: { type: string, example: UHC Gold Standard }
         meant: { $ref: '#/components/schemas/MeantText' }
@@ -4687,7 +4726,7 @@ components:
           description: Whether it is against federal law, or allowed but often a typo.
         objectIds:
           type: array
-          description: The variants that it is about. A comparison names both sides.
+          description: The variants that the finding is about. If it compares variants, all of them are listed.
           maxItems: 7
           items: { $ref: '#/components/schemas/ObjectId' }
         limit: { type: string, description: 'A property of `planCostShares`, such as `deductible`.' }
@@ -5041,7 +5080,7 @@ components:
     WorkQueue:
       type: string
       enum: [search, history]
-      description: 'Which one rejected the change: the search index or the history.'
+      description: 'The consumer that rejected the change: that of the search index, or that of the history.'
       example: search
     DeadLetterPage:
       type: object
@@ -5124,7 +5163,7 @@ components:
           description: The revision of the change; `0` if it refers to no particular one.
         trace: { type: string, description: The W3C `traceparent` of the request that made the change. }
         waits: { type: boolean, description: Whether a client is waiting for the change to become searchable. }
-        cell: { type: string, description: The cell that contains the change. Absent if the store is not divided into cells. }
+        cell: { type: string, description: 'Never set, and ignored. Kept for compatibility.' }
     AnnouncementBatch:
       type: object
       description: Several announcements in one message. Each succeeds or fails on its own.
@@ -5155,7 +5194,8 @@ components:
         operation:
           type: string
           enum: [create, replace, patch, delete, touch]
-          description: The kind of write. `touch` gives an unchanged plan a new revision.
+          description: >-
+            The kind of write. `touch` is a repair by Planbase itself, which gives an unchanged plan a new revision.
         objectId: { $ref: '#/components/schemas/ObjectId' }
         _org: { $ref: '#/components/schemas/Org' }
         actor: { type: string, description: The subject (`sub`) of the token that made the change. }

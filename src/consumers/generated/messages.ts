@@ -2,7 +2,7 @@
 interface components {
     schemas: {
         /**
-         * @description The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). An ID that another plan uses is rejected with 409 `object-owned`, as is an ID that another organization removed within the past hour. So is a new ID of the form `ORG:ID:YEAR` or `ORG:ID:YEAR:CODE`, which imports make, if it begins with a domain name or contains a HIOS plan ID, unless `ORG` is your organization or you have `plans:admin`.
+         * @description The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). A write gets 409 `object-owned` if another plan uses the ID, or if another organization removed it within the past hour. IDs of the form `ORG:ID:YEAR` or `ORG:ID:YEAR:CODE`, which imports create, are reserved if they begin with a domain name or contain a HIOS plan ID. To add a reserved ID, `ORG` must be your organization, or you need `plans:admin`.
          * @example 12xvxc345ssdsds-508
          */
         ObjectId: string;
@@ -15,7 +15,7 @@ interface components {
             trace: string;
             /** @description Whether a client is waiting for the change to become searchable. */
             waits?: boolean;
-            /** @description The cell that contains the change. Absent if the store is not divided into cells. */
+            /** @description Never set, and ignored. Kept for compatibility. */
             cell?: string;
         };
         /** @description Several announcements in one message. Each succeeds or fails on its own. */

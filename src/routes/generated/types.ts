@@ -170,22 +170,26 @@ export interface paths {
          *     - `application/json-patch+json`: JSON Patch (RFC 6902), which can remove a service from its list. A failed
          *       `test` returns 409, and a path that does not exist returns 422. Using `test` requires the `plans:read` scope.
          *
-         *     In a partial plan, each entry of `premiums` is matched like a row of a rate table. One that equals a stored entry
-         *     changes nothing.
+         *     **Rates in a partial plan.** To change the rate at age 21 in rating area 10, send
+         *     `{"premiums": [{"ratingArea": 10, "prices": {"21": 450}}]}`. Each entry of `premiums` that you send is matched
+         *     to a stored entry and merged into it:
          *
-         *     1. It means stored entries of its `ratingArea`. If it names `counties` or `zipCodes` that some of them have, it
-         *        means only those.
-         *     2. Among them, it means the one with its `validFrom` and `validTo`. Without a `validFrom`, that is the entry that
-         *        has none, or else the only one.
-         *     3. Its prices replace those of the same ages and tiers, and an age with a new price is no longer unknown. Its
-         *        places are added. A full set of other prices for only new places becomes a separate entry.
-         *     4. Other dates make a new period, which takes its days, and any values that it lacks, from the period that it
-         *        overlaps. An earlier `validTo` without new prices only ends the stored entry.
+         *     1. **Match by place.** The candidates are the stored entries with the same `ratingArea`. If you send `counties`
+         *        or `zipCodes` that some of them have, only those remain.
+         *     2. **Match by period.** The candidate with the same `validFrom` and `validTo` is changed. If you omit
+         *        `validFrom`, the candidate without one is changed, or else the only candidate.
+         *     3. **Merge.** Your prices replace those of the same ages and family tiers, and those ages leave `unknownAges`.
+         *        Your counties and ZIP codes are added. If all of them are new and you send a full set of different prices,
+         *        they become a separate entry instead.
+         *     4. **Or add a period.** Dates that match no candidate add an entry, which replaces the days that it overlaps.
+         *        Values that you omit are copied from the overlapped entry. An earlier `validTo` without new prices only
+         *        shortens the stored entry.
          *
-         *     The response is 422 `patch-not-applicable`, and names the stored entries, if several match, if a new price would
-         *     reach places that the entry leaves out, or if it would not be quoted, as in an entry without any county.
+         *     The response is 422 `patch-not-applicable`, and lists the stored entries, in three cases: several entries match,
+         *     a new price would also apply to places that you left out, or a new price could never be quoted, as in an entry
+         *     without counties.
          *
-         *     A benefit whose amounts change while its `text` stays loses that text, which would contradict them.
+         *     If you change a benefit's amounts but not its `text`, the text is removed, because it would contradict them.
          *
          *     If the result is not a valid plan, nothing changes. `objectId` and `_org` cannot be changed.
          */
@@ -482,7 +486,7 @@ export interface paths {
         head?: never;
         /**
          * Declare a market
-         * @description Replaces each list that you send and keeps the others. Send an empty list to remove one. The last declaration wins.
+         * @description Replaces each list that you send and keeps the others. Send an empty list to remove one. There is no `ETag` check: if two requests send the same list, the later one is kept.
          */
         patch: operations["declareMarket"];
         trace?: never;
@@ -909,7 +913,7 @@ export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
         /**
-         * @description The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). An ID that another plan uses is rejected with 409 `object-owned`, as is an ID that another organization removed within the past hour. So is a new ID of the form `ORG:ID:YEAR` or `ORG:ID:YEAR:CODE`, which imports make, if it begins with a domain name or contains a HIOS plan ID, unless `ORG` is your organization or you have `plans:admin`.
+         * @description The object's ID, unique across the store and at most 128 characters (512 bytes of UTF-8). A write gets 409 `object-owned` if another plan uses the ID, or if another organization removed it within the past hour. IDs of the form `ORG:ID:YEAR` or `ORG:ID:YEAR:CODE`, which imports create, are reserved if they begin with a domain name or contain a HIOS plan ID. To add a reserved ID, `ORG` must be your organization, or you need `plans:admin`.
          * @example 12xvxc345ssdsds-508
          */
         ObjectId: string;
@@ -1113,7 +1117,7 @@ export interface components {
             tobaccoPrices?: components["schemas"]["AgePrices"];
             /** @description Ages whose rate is unknown. They are not quoted, rather than quoted at a younger age's rate. */
             unknownAges?: components["schemas"]["AgeBands"];
-            /** @description The same for tobacco rates. */
+            /** @description Ages whose tobacco rate is unknown. */
             unknownTobaccoAges?: components["schemas"]["AgeBands"];
             /** @description The oldest age at which a person can buy the plan, if there is a limit. */
             lastAge?: number;
@@ -1199,9 +1203,9 @@ export interface components {
             familyOutOfPocketLimit?: components["schemas"]["Amount"];
             /** @description The deductible for each person in a family (the embedded deductible), if it differs from `deductible`. Equals `familyDeductible` if the family must meet that first (an aggregate deductible). */
             familyDeductiblePerPerson?: components["schemas"]["Amount"];
-            /** @description The same for `drugDeductible`. */
+            /** @description The drug deductible for each person in a family, if it differs from `drugDeductible`. */
             familyDrugDeductiblePerPerson?: components["schemas"]["Amount"];
-            /** @description The same for `outOfPocketLimit`. */
+            /** @description The out-of-pocket maximum for each person in a family, if it differs from `outOfPocketLimit`. */
             familyOutOfPocketLimitPerPerson?: components["schemas"]["Amount"];
             /** @description The same amounts for other network tiers, such as out of network. */
             otherTiers?: components["schemas"]["PlanTier"][];
@@ -1449,12 +1453,12 @@ export interface components {
          */
         Transaction: {
             writes: components["schemas"]["TransactionWrite"][];
-            /** @description Whether the market itself is changing, so that tax credits should follow. In a declared market, a new silver or dental plan then counts toward the benchmark, and one that is deleted or leaves a county is not reported as missing. The plan needs a `state` and a `planYear`. See `optionalPlans`. */
+            /** @description Set this when you add or withdraw plans on purpose, so that tax credits follow. In a market that is declared complete, a new silver or dental plan then counts toward the benchmark premium, and one that is deleted or leaves a county is not reported as missing. The plan needs a `state` and a `planYear`. It is added to the market's `optionalPlans`. */
             updatesBenchmark?: boolean;
         };
         TransactionWrite: {
             /**
-             * @description `put` creates or replaces the plan. `undo` reverses one revision and keeps later changes, and also needs the scope `plans:read`. Undoing a creation deletes the plan, unless it has been edited. What is already undone is `unchanged`.
+             * @description `put` creates or replaces the plan. `undo` reverses one revision and keeps later changes, and also needs the scope `plans:read`. Undoing a creation deletes the plan, unless it has been edited. If the revision has already been undone, the outcome is `unchanged`.
              * @enum {string}
              */
             action: "put" | "delete" | "undo";
@@ -1478,7 +1482,7 @@ export interface components {
             outcome: "created" | "replaced" | "deleted" | "unchanged";
             /**
              * Format: int64
-             * @description The revision of this write. If it is `unchanged`, and in a dry run, the plan's current revision, or 0 if there is no plan.
+             * @description The revision that this write created. In a dry run, or if the outcome is `unchanged`, it is the plan's current revision instead, or 0 if the plan does not exist.
              */
             revision: number;
         };
@@ -1638,7 +1642,7 @@ export interface components {
                 counties?: components["schemas"]["County"][];
                 objectIds: components["schemas"]["ObjectId"][];
             }[];
-            /** @description Plans that count toward the benchmark wherever they are sold, and are never reported as missing. A transaction with `updatesBenchmark` adds to this list. Sending `benchmarkPlans` without it removes the plans that those name. */
+            /** @description Plans that count toward the benchmark premium wherever they are sold, but are never reported as missing. A transaction with `updatesBenchmark` adds to this list. If you send `benchmarkPlans` without `optionalPlans`, the plans that you list there are removed from this list. */
             optionalPlans?: components["schemas"]["ObjectId"][];
             /** @description The counties that each ZIP code is in, including those in other states. The list applies to all plan years; where lists differ, the newest year's wins. */
             zipCodes?: {
@@ -1664,7 +1668,7 @@ export interface components {
                 source: components["schemas"]["PlanSource"];
                 /** @description Omit for all counties in the state. */
                 counties?: components["schemas"]["County"][];
-                /** @description Written by imports: for each of the `counties`, a hash of the values that agreed. Without it, `agrees` lasts until a plan is written after the organization's last declaration. */
+                /** @description Lets Planbase notice later edits. For each of the `counties`, imports write a hash of the values that agreed with the landscape file. Without hashes, a county counts as edited as soon as one of its plans is written after the organization's latest declaration. */
                 fingerprints?: number[];
             }[];
         };
@@ -1683,7 +1687,7 @@ export interface components {
             isEdited?: boolean;
         };
         /**
-         * @description An insurer's drug lists in one state and plan year. They share one sequence of drugs and one set of terms.
+         * @description An insurer's drug lists (formularies) in one state and plan year. To save space, the drugs are listed once in `rxcuiSteps`, and the tiers and restrictions once in `terms`. Each of the `lists` refers to them by position.
          * @example {
          *       "date": "2026-11-01",
          *       "rxcuiSteps": [
@@ -1716,7 +1720,7 @@ export interface components {
             date: components["schemas"]["Day"];
             /** @description Whether the files have no date. If so, quotes have no `drugListDate`. */
             isUndated?: boolean;
-            /** @description Whether the files do not say which plan year they are for. If both years' lists lack it, a renewal never says that nothing changes. */
+            /** @description True if the files do not say which plan year they are for. If that is so in two years in a row, both may be the same list, so a renewal does not report that a drug's coverage is unchanged. */
             lacksYears?: boolean;
             /** @description Whether some drugs could not be read, or a list is implausibly short. If so, the coverage of a drug that a list lacks is unknown. */
             isPartial?: boolean;
@@ -1735,7 +1739,7 @@ export interface components {
             lists: {
                 /** @description The HIOS IDs of the plans that use this list, without the variant. */
                 planIds: string[];
-                /** @description For each drug, the position of its `terms`, counted from 1. With 0, this list lacks the drug. */
+                /** @description One number for each drug in `rxcuiSteps`: the position of its entry in the top-level `terms`, counted from 1, or 0 if the drug is not on this list. */
                 terms: number[];
             }[];
         };
@@ -1769,7 +1773,7 @@ export interface components {
                     strength?: components["schemas"]["Words"];
                     /** @description The generic of a brand. */
                     genericRxcui?: components["schemas"]["Rxcui"];
-                    /** @description The same for all brands and packages of one ingredient, strength and form, such as two sizes of an inhaler. Defaults to `genericRxcui`, or else `rxcui`. */
+                    /** @description A code that all brands and packages of one ingredient, strength, and form share, such as two sizes of an inhaler. Defaults to `genericRxcui`, or else `rxcui`. */
                     medicine?: components["schemas"]["Rxcui"];
                     /** @description Whether RxTerms advises against offering it in a search. Its code can still be quoted. */
                     isSuppressed?: boolean;
@@ -1794,25 +1798,25 @@ export interface components {
             quarter?: number;
             /** Format: int32 */
             age: number;
-            /** @description `landscape` is `differs` if any of the counties differs. */
+            /** @description Where the plans come from. Its `landscape` is `differs` if that is so in any of the counties. */
             source?: components["schemas"]["PlanSource"];
             ratingAreas: {
                 /**
                  * Format: int32
-                 * @description Where plans name different areas for a place, the one that most name.
+                 * @description The rating area's number. If plans disagree about which area a county or ZIP code is in, it is assigned to the area that most of their rates name.
                  */
                 ratingArea: number;
-                /** @description Those in which stored plans are sold. */
+                /** @description The area's counties in which stored plans are sold. */
                 counties: components["schemas"]["County"][];
-                /** @description A benchmark belongs to a county or ZIP code, so an area can have several. Empty for small groups. */
+                /** @description The area's benchmark premiums. There can be several, because the benchmark is determined for each county or ZIP code. Empty for the small-group market. */
                 benchmarks: {
-                    /** @description A county whose benchmark differs by ZIP code is listed with each one. */
+                    /** @description The counties that have this benchmark. A county whose benchmark differs by ZIP code appears under each of its benchmarks. */
                     counties: components["schemas"]["County"][];
-                    /** @description For essential health benefits only, as in a quote. */
+                    /** @description The monthly benchmark premium. As in a quote, it counts only essential health benefits. */
                     premium?: components["schemas"]["Dollars"];
                     /** @description Why there is no `premium`. */
                     reason?: components["schemas"]["NoBenchmarkReason"];
-                    /** @description The benchmark plan, or the plan that is the reason. */
+                    /** @description The benchmark plan. With a `reason`, the plan that keeps the benchmark from being calculated. */
                     objectId?: string;
                 }[];
             }[];
@@ -1837,10 +1841,10 @@ export interface components {
             ratingArea: number;
             /**
              * Format: int32
-             * @description The number of the area's counties in all or part of which the plan is sold.
+             * @description The number of the area's counties in which the plan is sold, even if only in part of the county.
              */
             countyCount: number;
-            /** @description Whether it is sold wherever in the area any stored plan is. */
+            /** @description True if the plan is sold in every part of the area in which any stored plan is sold. */
             isWholeArea: boolean;
             premium?: components["schemas"]["Dollars"];
             /**
@@ -1864,7 +1868,7 @@ export interface components {
              */
             unpricedCount?: number;
             aboveLowest?: components["schemas"]["Dollars"];
-            /** @description The premium minus the benchmark, wherever in the area the plan is sold. A benchmark counts only essential health benefits, so even its own plan can be above it. */
+            /** @description The plan's premium minus the benchmark premium. It is a range, because the benchmark can vary within the area. The benchmark counts only essential health benefits, so the benchmark plan itself can be above it. */
             aboveBenchmark?: {
                 /** Format: double */
                 min: number;
@@ -1873,7 +1877,7 @@ export interface components {
             };
             /** @description Why one of those places has no benchmark. */
             noBenchmark?: components["schemas"]["NoBenchmarkReason"];
-            /** @description Last year's plan in the same places, according to the stored crosswalk or else the same id. If several plans were merged into this one, only the one with the same id is listed; if none has it, all are. Empty if none is stored. */
+            /** @description The previous year's plans that renew into this one in the same places, according to the stored crosswalk or else by having the same ID. If several plans were merged into this one and one of them has the same ID, only that one is listed. Empty if none is stored. */
             previous?: {
                 objectId: string;
                 /** @description Absent if it is unknown. */
@@ -1891,7 +1895,7 @@ export interface components {
         NoBenchmarkReason: "undeclared-market" | "missing-plan" | "no-silver-plan" | "no-dental-plan" | "needs-zip-code" | "unknown-rate" | "unknown-ehb-share" | "unknown-child-dental";
         /** @description A household and where it lives. Send `county`, `zipCode` or both. */
         QuoteRequest: {
-            /** @description Defaults to the year of `effectiveDate`, or the year after that of `currentPlan`, or else the newest year in which the county has this kind of plan. Real plans outrank fictional ones, and a year whose market is not declared complete, or whose law is unknown, gives way to an earlier complete one. If that one is over, it needs more than twice as many plans. */
+            /** @description The plan year to quote. Defaults to the year of `effectiveDate`, or else to the year after that of `currentPlan`. Without either, Planbase takes the newest year in which the county has such plans, preferring real plans to fictional ones. It prefers an earlier year whose market is declared complete in two cases. One is that the quote needs a tax credit, and Planbase lacks the newest year's figures. The other is that the newest year's market is not declared complete, for example because only a few plans have been copied to it. In that second case, a year that has already ended is chosen only if it has more than twice as many plans as the newest year. */
             planYear?: number;
             /** @description The first day of coverage. An individual plan ends on December 31, so a later start has fewer `months`. Without it, coverage lasts 12 months, at each plan's earliest rates for the year. */
             effectiveDate?: components["schemas"]["Day"];
@@ -1906,16 +1910,16 @@ export interface components {
             income?: number;
             /**
              * Format: double
-             * @description The household's current monthly income, in dollars, if it has changed during the year. It decides only Medicaid and CHIP; the credit follows `income`, which it requires.
+             * @description The household's current monthly income, in dollars, if it has changed during the year. It is used only for Medicaid and CHIP eligibility. Requires `income`, on which the tax credit is based.
              */
             monthlyIncome?: number;
             /** @description Health insurance that a job offers. Whoever has an affordable offer gets no tax credit. The job's plan is assumed to have minimum value. Leave out a premium that you don't know: the credit is then kept. */
             jobOffer?: {
                 /** @description The position in `people` of the person with the job, counted from 0. */
                 employee: number;
-                /** @description What the employee would pay each month for the job's cheapest plan that covers only the employee. It decides for the employee. */
+                /** @description What the employee would pay each month for the job's cheapest employee-only plan. It determines whether the offer is affordable for the employee. */
                 employeePremium?: components["schemas"]["MonthlyPrice"];
-                /** @description The same for the whole family, including the employee. It decides for everyone else. */
+                /** @description What the employee would pay each month for the job's cheapest plan that covers the whole family. It determines whether the offer is affordable for the other family members. */
                 familyPremium?: components["schemas"]["MonthlyPrice"];
             };
             /** @description Everyone on the tax return, including people who are not listed. Defaults to the number of `people`. */
@@ -1929,7 +1933,7 @@ export interface components {
             currentPlan?: components["schemas"]["ObjectId"];
             /**
              * Format: double
-             * @description The income in the year of `currentPlan`. Defaults to `income`, which it requires.
+             * @description The household's income in the year of `currentPlan`. Requires `income`, and defaults to it.
              */
             previousIncome?: number;
             /** @description Whether the household has a hardship or affordability exemption. If so, the quote includes catastrophic plans even if someone is 30 or older. */
@@ -1986,13 +1990,13 @@ export interface components {
             age: number;
             /** @description Defaults to true. False for someone on the tax return who buys nothing, such as a spouse covered at work. That person counts toward the household size, but not toward the premium, the benchmark or the care. */
             needsCoverage?: boolean;
-            /** @description True for someone on the tax return who enrolls in another Marketplace plan. Requires `needsCoverage: false`. That person counts toward the benchmark, and this quote gets only its part of the household's credit, in proportion to the benchmark premiums. */
+            /** @description True for someone on the tax return who enrolls in another Marketplace plan. Requires `needsCoverage: false`. The household's credit is calculated with that person, and is then split between the two policies in proportion to their benchmark premiums. The quote shows this policy's part. */
             hasOtherPlan?: boolean;
-            /** @description Defaults to true. False for someone who buys the plan but can't get a tax credit: after declining affordable coverage from an employer, after losing Medicaid under the work requirement, or because of an immigration status. That person is in the premium but not in the benchmark, a plan's credit is at most the others' premium, and nobody on the policy gets income-based cost-sharing reductions. */
+            /** @description Defaults to true. False for someone who buys the plan but can't get a tax credit: after declining affordable coverage from an employer, after losing Medicaid under the work requirement, or because of an immigration status. That person counts toward the premium, but not toward the benchmark premium. The credit pays only for the other people's part of the premium, and nobody on the policy gets income-based cost-sharing reductions. */
             isCreditEligible?: boolean;
             /** @description For a renewal: whether this person could get a tax credit in the year of `currentPlan`. Defaults to true if that plan is Silver 73, 87, or 94 or has zero cost sharing, and otherwise to `isCreditEligible`. */
             wasCreditEligible?: boolean;
-            /** @description The state's Medicaid limit for pregnancy then applies to this person, with a household that is one larger. The household size for the credit stays the same. With a `currentPlan`, she keeps her credit unless you set her `program`. */
+            /** @description Applies the state's Medicaid income limit for pregnancy to this person, and counts the unborn child in the household size for that test only. In a renewal (`currentPlan`), a person who would qualify only through the pregnancy keeps the tax credit, unless you set `program`. */
             isPregnant?: boolean;
             usesTobacco?: boolean;
             /** @description A member of a federally recognized tribe or an Alaska Native corporation shareholder. */
@@ -2027,7 +2031,7 @@ export interface components {
         CareYearName: "low" | "medium" | "high" | "diabetes" | "birth";
         Care: {
             service: components["schemas"]["ServiceCode"];
-            /** @description Visits, stays, or prescriptions in 12 months. Defaults to 1. Fewer `months` have their share of it, but at least one. */
+            /** @description Visits, stays, or prescriptions in 12 months. Defaults to 1. If coverage lasts fewer `months`, the count is prorated, but is at least 1. */
             count?: number;
             /** @description The length of each stay, for daily copays. Defaults to 1, and in the expected cost to 1.6. */
             days?: number;
@@ -2039,11 +2043,11 @@ export interface components {
         };
         Prescription: {
             rxcui: components["schemas"]["Rxcui"];
-            /** @description Fills in 12 months, each at the cost sharing of a one-month supply. Defaults to 12. Fewer `months` have their share of it, but at least one. */
+            /** @description Fills in 12 months, each at the cost sharing of a one-month supply. Defaults to 12. If coverage lasts fewer `months`, the count is prorated, but is at least 1. */
             fills?: number;
             /**
              * Format: double
-             * @description The full price of one fill. A plain copay needs none.
+             * @description The full price of one fill. Not needed if the plan charges only a copay for the drug.
              */
             price?: number;
         };
@@ -2058,7 +2062,7 @@ export interface components {
             /** @example LIPITOR (Oral Pill) 20 mg Tab */
             name?: string;
             /**
-             * @description `generic-listed`: the list has only the drug's generic, which the other properties then describe. `unknown`: no list is loaded for the plan, or it lacks the code but may have the drug under another.
+             * @description Whether the drug is on the plan's drug list. `generic-listed`: only its generic is, and the other properties describe that generic. `unknown`: no list is loaded for the plan, or the list lacks this code but may have the drug under another.
              * @enum {string}
              */
             coverage: "listed" | "generic-listed" | "not-listed" | "unknown";
@@ -2068,7 +2072,7 @@ export interface components {
                 name?: string;
             };
             /**
-             * @description With `listed`, what the list has instead of this code: a brand of this ingredient, or another size of its pen or inhaler.
+             * @description With `listed`, the product that the list has in place of the requested one: a brand of the same ingredient, or another size of the pen or inhaler.
              * @example ELIQUIS
              */
             listedAs?: string;
@@ -2078,7 +2082,7 @@ export interface components {
              */
             tier?: string;
             /**
-             * @description The benefit that the tier selects, if its words say which. A preventive tier has none, and costs nothing.
+             * @description The code of the plan's benefit for this tier, such as `generic-drugs`. Absent if the tier's name does not identify one, and for a preventive tier, which costs nothing.
              * @example preferred-brand-drugs
              */
             service?: string;
@@ -2087,23 +2091,23 @@ export interface components {
             /** @description Whether a cheaper drug must be tried first. */
             needsStepTherapy?: boolean;
             hasQuantityLimit?: boolean;
-            /** @description What the year's fills add to the cost of care, after the care that comes before them. */
+            /** @description What the year's fills add to the cost of care. They are priced after the person's other care, which may already have met the deductible. */
             cost?: components["schemas"]["Dollars"];
             /**
              * @description Why `cost` is absent. With `needs-generic-price`, quote the generic with its own price.
              * @enum {string}
              */
             costUnknownReason?: "needs-price" | "needs-generic-price" | "unknown-tier" | "unknown-cost-sharing" | "unknown-coverage";
-            /** @description An estimate for the year, in whole dollars: this drug's share of what the person's drugs cost without other care. If the coverage is `unknown`, it holds only if the drug is covered. */
+            /** @description An estimate of the drug's yearly cost, in whole dollars. It prices the person's drugs together, without any other care, and is this drug's share. If `coverage` is `unknown`, it assumes that the drug is covered. */
             estimatedCost?: components["schemas"]["Dollars"];
             /** @description An estimate for the first month, in whole dollars. Only if a deductible makes it at least twice the monthly average of `estimatedCost`, and at least $50 more. */
             firstMonthCost?: components["schemas"]["Dollars"];
-            /** @description What `estimatedCost` and the expected cost assume. Absent if `cost` is known, and they assume neither a price nor a benefit nor a cap. */
+            /** @description The assumptions behind `estimatedCost` and the expected cost. Absent if `cost` is known and no price, benefit, or insulin cap had to be assumed. */
             estimate?: {
                 /** @description The full price of one fill. */
                 price: components["schemas"]["Dollars"];
                 /**
-                 * @description Specialty prices vary widely. If the plan does not cover such a drug, show that instead of the plan's totals.
+                 * @description Where `price` comes from: the request, or a typical price. Real specialty prices vary widely, so if a plan does not cover a `typical-specialty` drug, tell the shopper that rather than showing the plan's totals.
                  * @enum {string}
                  */
                 priceSource: "request" | "typical" | "typical-specialty";
@@ -2112,11 +2116,11 @@ export interface components {
                  * @example preferred-brand-drugs
                  */
                 service?: string;
-                /** @description Whether the benefit is inferred from the tier's number, its other drugs or the kind of drug. */
+                /** @description True if the drug list does not say which benefit pays, so that `service` is inferred from the tier's number, the tier's other drugs, or the kind of drug. */
                 isServiceAssumed: boolean;
-                /** @description Another benefit that the tier may mean. */
+                /** @description With an assumed `service`, another benefit that might pay instead. */
                 otherService?: string;
-                /** @description The estimate with `otherService`, or in the cheaper of two tiers. */
+                /** @description What `estimatedCost` would be with `otherService`, or in the cheaper tier if the list gives the drug two. */
                 otherCost?: components["schemas"]["Dollars"];
                 /** @description The state's cap on a month of this insulin. */
                 insulinCap?: components["schemas"]["Dollars"];
@@ -2167,7 +2171,7 @@ export interface components {
             planYear: number;
             /**
              * Format: int32
-             * @description The months of coverage: from that of `effectiveDate` through December, and otherwise 12. Small-group plans always have 12. Every yearly cost, saving and worst case counts this many months, with the whole deductible and out-of-pocket maximum. Earlier versions leave it out.
+             * @description The number of months of coverage: from the month of `effectiveDate` through December. It is 12 without an `effectiveDate`, and for small-group plans. Every yearly cost, saving, and worst case covers this many months. The deductible and the out-of-pocket maximum are not prorated.
              * @example 12
              */
             months?: number;
@@ -2202,9 +2206,9 @@ export interface components {
             total: number;
             /** @description Plans to start with, each once. The filter does not apply. They are not recommendations. */
             picks?: {
-                /** @description The rules by which this plan was picked. A quote with expected costs has only the last three: the lowest worst case among the plans within $250 of the lowest expected cost, the lowest expected cost, and the lowest among the other insurers. Any other quote has only the first three. Empty if only `isReducedSilver` applies. */
+                /** @description Why this plan was picked. A quote with expected costs uses `expectedYearlyCost` (the lowest expected cost), `worstCaseNearLowestCost` (the lowest worst case among the plans within $250 of that), and `costOfAnotherInsurer` (the lowest expected cost among the other insurers). Any other quote uses `yearlyCost`, `netPremium`, and `worstCase`, each for the plan with the lowest such amount. Empty if the plan was picked only for `isReducedSilver`. */
                 lowest: ("yearlyCost" | "netPremium" | "worstCase" | "worstCaseNearLowestCost" | "expectedYearlyCost" | "costOfAnotherInsurer")[];
-                /** @description True for the Silver 87 or 94 plan with the lowest expected cost, or without expected costs the lowest `yearlyCost`. A household that qualifies for one always has it among its picks, if need be in place of the third. Otherwise absent. */
+                /** @description True for the best Silver 87 or Silver 94 plan, and otherwise absent. The best is the one with the lowest expected cost, or the lowest `yearlyCost` in a quote without expected costs. A household that qualifies for such a plan always has it among its picks, where it may replace the third pick. */
                 isReducedSilver?: boolean;
                 item: components["schemas"]["QuoteItem"];
             }[];
@@ -2256,13 +2260,13 @@ export interface components {
         /** @description The plan that follows `currentPlan` at this address, with both years' monthly premiums. Filters do not apply. An unknown amount is absent, never 0. */
         Renewal: {
             /**
-             * @description The first four name a successor. `ended`: the crosswalk says that there is none. `not-stored`: none is stored, which does not mean that the plan ends. `not-offered`: this household cannot buy it. `ambiguous`: the crosswalk lists several.
+             * @description `same-plan`, `other-plan`, and `other-insurer` say what the successor is. `unknown-premium`: there is a successor, but it cannot be priced. `ended`: the crosswalk says that there is no successor. `not-stored`: no successor is stored, which does not mean that the plan ends. `not-offered`: this household cannot buy the successor. `needs-zip-code`: the successor differs within the county. `ambiguous`: the crosswalk lists several.
              * @enum {string}
              */
             status: "same-plan" | "other-plan" | "other-insurer" | "unknown-premium" | "ended" | "not-stored" | "not-offered" | "needs-zip-code" | "ambiguous";
             /** @description The result, in words for the shopper. */
             detail: string;
-            /** @description True if the market is declared to be whole, and the current insurer has no plan on the exchange in the county. Otherwise absent. */
+            /** @description True if the market is declared complete, and the current insurer has no plan on the exchange in the county. Otherwise absent. */
             hasInsurerLeft?: boolean;
             /** @description The successor, in the variant that this household gets. An off-exchange plan renews off-exchange. */
             objectId?: string;
@@ -2278,9 +2282,9 @@ export interface components {
             item?: components["schemas"]["QuoteItem"];
             /** @description Plans to switch to, each once, from at least two insurers if there are two. */
             alternatives: {
-                /** @description The rules by which this plan was chosen. The first three are the lowest expected cost, or without one the lowest premium, among the plans of the same metal level that cover about as much, including the household's drugs. The others are as in `picks`. It may be empty for the best choice. */
+                /** @description Why this plan was chosen. A similar plan has the same metal level and covers about as much, including the household's drugs. `similar`, `similarOfSameInsurer`, and `similarOfAnotherInsurer` mark the one with the lowest expected cost, or the lowest premium in a quote without expected costs. The other values mean the same as in `picks`. Can be empty for the plan with `isBestChoice`. */
                 rules: ("similar" | "similarOfSameInsurer" | "similarOfAnotherInsurer" | "worstCaseNearLowestCost" | "expectedYearlyCost" | "costOfAnotherInsurer")[];
-                /** @description True for at most one plan. It saves more than $250 in expected cost against the successor, costs no more in a bad year or at worst, and keeps the household's drugs covered, and no other plan beats it in that way. Without a successor, it is the similar plan, or one that beats that. It knows nothing about doctors. */
+                /** @description True for the plan to switch to, if there is one. Compared with the successor, it saves more than $250 in expected cost, costs no more in a bad year or in the worst case, and keeps the household's drugs covered. No other plan is better than it by the same test. If there is no successor, the `similar` plan is the best choice, unless another plan is better by that test. Doctors and networks are not considered. */
                 isBestChoice: boolean;
                 item: components["schemas"]["QuoteItem"];
                 /**
@@ -2290,7 +2294,7 @@ export interface components {
                 monthlySaving?: number;
                 /**
                  * Format: double
-                 * @description The same for `expectedYearlyCost`.
+                 * @description The successor's `expectedYearlyCost` minus this plan's.
                  */
                 yearlySaving?: number;
             }[];
@@ -2313,11 +2317,11 @@ export interface components {
                 netPremium?: components["schemas"]["Dollars"];
                 subsidy?: components["schemas"]["Subsidy"];
             };
-            /** @description What the current plan shows about the household, where the request does not say. The whole quote assumes it, and `notes` has it in words. */
+            /** @description Facts about the household that the request leaves out, and that Planbase infers from the current plan. They apply to the whole quote, and `notes` explains them. */
             carriedOver?: {
-                /** @description The positions in `people` of those who count as `isTribalMember`, because of variant 02 or 03. */
+                /** @description The positions in `people` of those who are assumed to be tribal members, because the current plan is variant 02 or 03. */
                 tribalMembers?: number[];
-                /** @description The positions of those whose `program` counts as `none`, because of variant 02, 04, 05 or 06. */
+                /** @description The positions in `people` of those who are assumed not to qualify for a public program, because the current plan is variant 02, 04, 05, or 06. */
                 withoutProgram?: number[];
                 /** @description True if someone had the catastrophic plan at 30 or older. They need the exemption again. */
                 hasCatastrophicExemption?: boolean;
@@ -2325,7 +2329,7 @@ export interface components {
             /** @description How the coverage of each drug changes in the successor. `notes` has the same in words. */
             drugs?: {
                 /**
-                 * @description A brand loses coverage even if its generic stays listed.
+                 * @description How the coverage changes. A brand that leaves the list counts as losing coverage, even if its generic stays listed.
                  * @enum {string}
                  */
                 change: "loses-coverage" | "gains-coverage" | "other-tier" | "new-restriction" | "none" | "unknown";
@@ -2366,7 +2370,7 @@ export interface components {
              * @description Income as a whole-number percentage of the federal poverty level.
              */
             povertyPercent?: number;
-            /** @description The lowest yearly income that gets a credit, which is the poverty line. A household below it that has no other program gets the distance in `assumptions`. */
+            /** @description The lowest yearly income that gets a credit, which is the poverty line. If the household is below it and has no public program, a note in `assumptions` says by how much. */
             incomeFloor?: components["schemas"]["Dollars"];
             isCoverageGap?: components["schemas"]["IsCoverageGap"];
             /** @description The highest yearly income that gets a credit. Absent in a year without a limit. Within 10% of it, `assumptions` has a warning. */
@@ -2399,7 +2403,7 @@ export interface components {
             }[];
         };
         /**
-         * @description Unless it is `estimated`, plans are shown at full price. `not-eligible` occurs only with `isCreditEligible`.
+         * @description Whether a tax credit was calculated, or why not. Unless it is `estimated`, plans are shown at full price. `not-eligible` means that everyone who buys the plan has `isCreditEligible: false` or an affordable `jobOffer`.
          * @enum {string}
          */
         SubsidyStatus: "estimated" | "income-too-low" | "income-too-high" | "other-program" | "unknown-year" | "unknown-state" | "no-benchmark" | "not-eligible";
@@ -2414,10 +2418,10 @@ export interface components {
             metalLevel?: string;
             /** @description What the household would owe with its taxes if it took this plan's credit until the end of the year, and its income turned out to be above `subsidy.incomeLimit`. It includes the credit of people with `hasOtherPlan`. Absent without a credit or a limit. */
             repayment?: components["schemas"]["Dollars"];
-            /** @description From an income of 0 up, without gaps. They are the same for every plan. */
+            /** @description Consecutive income ranges, starting at $0. Every plan has the same ranges. */
             ranges: components["schemas"]["IncomeRange"][];
         };
-        /** @description Yearly incomes at which the household has the same programs and silver variant, and either has a credit or has none. */
+        /** @description A range of yearly incomes within which the household's public programs and silver variant stay the same, as does whether it gets a tax credit. */
         IncomeRange: {
             /** @description The lowest income in whole dollars. */
             from: components["schemas"]["Dollars"];
@@ -2438,7 +2442,7 @@ export interface components {
             /** @description As in `items`, for the variant of this range. Absent if that variant is not stored. */
             deductible?: components["schemas"]["Dollars"];
             outOfPocketLimit?: components["schemas"]["Dollars"];
-            /** @description Exact monthly amounts, lowest income first: at both ends of the range, at the request's `income`, and at round incomes, of which all ranges together have at most 101. The amounts are absent if the credit is unknown, everyone has a public program, or the plan cannot be priced. */
+            /** @description Exact monthly amounts at sample incomes, lowest income first. The samples are both ends of the range, the request's `income`, and round incomes in between (at most 101 in all ranges together). The amounts are absent if the credit is unknown, everyone has a public program, or the plan cannot be priced. */
             prices: {
                 income: components["schemas"]["Dollars"];
                 /** @description The part of the credit that applies to this plan. */
@@ -2516,7 +2520,7 @@ export interface components {
             needsReferral?: boolean;
             /** @description Whether the plan covers checkups, basic dental care, and major dental care for children. */
             hasChildDental?: boolean;
-            /** @description The same for adults. */
+            /** @description Whether the plan covers checkups, basic dental care, and major dental care for adults. */
             hasAdultDental: boolean;
             documents?: components["schemas"]["Documents"];
             services?: components["schemas"]["QuotedServices"];
@@ -2628,7 +2632,7 @@ export interface components {
             kind: "small-group" | "ichra";
             /** Format: int32 */
             planYear: number;
-            /** @description For several counties, what holds for all of them: the oldest date, and `differs` if any differs. */
+            /** @description Where the plans come from. For several counties, `date` is the oldest, and `landscape` is `differs` if that is so in any of them. */
             source?: components["schemas"]["PlanSource"];
             /** @description In the order of the request. All properties but `error` are for an ICHRA. */
             employees: {
@@ -2639,7 +2643,7 @@ export interface components {
                 countyName?: string;
                 /** @description The full premium of the lowest-cost silver plan on the exchange, for the employee alone, without tobacco. */
                 lowestSilver?: components["schemas"]["Dollars"];
-                /** @description That plan. */
+                /** @description The lowest-cost silver plan. */
                 plan?: {
                     objectId: string;
                     planName?: string;
@@ -2753,7 +2757,7 @@ export interface components {
             };
         };
         /**
-         * @description Only with `include=meant`, if the text had typos: the corrected text, which was searched for instead. Numbers and IDs are never corrected.
+         * @description The corrected text that was searched for instead of yours. Only with `include=meant`, and only if your text had typos. Numbers and IDs are never corrected.
          * @example blue shield
          */
         MeantText: string;
@@ -2813,7 +2817,7 @@ export interface components {
                 /** @example Primary care visit */
                 name: string;
             }[];
-            /** @description Only with `include=meant`. Names of plans that `q` finds, other than by a service. */
+            /** @description Only with `include=meant`. The names of plans that `listPlans` finds with this text as `q`, except those that match only by a service. */
             planNames?: string[];
             meant?: components["schemas"]["MeantText"];
         };
@@ -2971,7 +2975,7 @@ export interface components {
              * @enum {string}
              */
             severity: "illegal" | "unusual";
-            /** @description The variants that it is about. A comparison names both sides. */
+            /** @description The variants that the finding is about. If it compares variants, all of them are listed. */
             objectIds: components["schemas"]["ObjectId"][];
             /** @description A property of `planCostShares`, such as `deductible`. */
             limit?: string;
@@ -3314,7 +3318,7 @@ export interface components {
          */
         DeadLetterId: string;
         /**
-         * @description Which one rejected the change: the search index or the history.
+         * @description The consumer that rejected the change: that of the search index, or that of the history.
          * @example search
          * @enum {string}
          */
@@ -3421,7 +3425,7 @@ export interface components {
             trace: string;
             /** @description Whether a client is waiting for the change to become searchable. */
             waits?: boolean;
-            /** @description The cell that contains the change. Absent if the store is not divided into cells. */
+            /** @description Never set, and ignored. Kept for compatibility. */
             cell?: string;
         };
         /** @description Several announcements in one message. Each succeeds or fails on its own. */
@@ -3436,7 +3440,7 @@ export interface components {
             position: components["schemas"]["Position"];
             revision: components["schemas"]["RevisionNumber"];
             /**
-             * @description The kind of write. `touch` gives an unchanged plan a new revision.
+             * @description The kind of write. `touch` is a repair by Planbase itself, which gives an unchanged plan a new revision.
              * @enum {string}
              */
             operation: "create" | "replace" | "patch" | "delete" | "touch";
@@ -4937,7 +4941,7 @@ export interface components {
          */
         IdempotencyKey: string;
         /**
-         * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. A different change to the plan with the same key is processed as a new request, and the key then refers to that request.
+         * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a different change to the plan, that change is made, and the first response is forgotten.
          * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
          */
         ChangeIdempotencyKey: string;
@@ -4992,7 +4996,7 @@ export interface components {
     headers: {
         /** @description Identifies the current revision of the plan. Send it in `If-Match` to change the plan, or in `If-None-Match` to check for changes. */
         ETag: components["schemas"]["EntityTag"];
-        /** @description Depends only on the names. That of a compressed response ends in `-gzip`, and either matches both. */
+        /** @description Identifies the list of names, and changes only when they do. In a compressed response, it ends in `-gzip`. `If-None-Match` accepts it with or without that ending. */
         DrugNamesETag: components["schemas"]["EntityTag"];
         /** @description Includes `Accept-Encoding`. */
         VaryByEncoding: string;
@@ -5076,7 +5080,7 @@ export interface operations {
                  *     ]
                  */
                 attribute?: string[];
-                /** @description `standard` lists each CMS plan once, in its on-exchange variant. Otherwise, the list also includes off-exchange variants (`attribute=variant:00`) and cost-sharing reduction variants, which only some people qualify for: `02` and `03` for American Indians and Alaska Natives, and `04` to `06` for lower incomes. Plans without variants always match. */
+                /** @description With `standard`, each CMS plan is listed once, in its on-exchange variant. Without it, the list also has the off-exchange variant (`attribute=variant:00`) and the cost-sharing reduction variants: `02` and `03` for American Indians and Alaska Natives, and `04` to `06` for lower incomes. Plans without variants always match. */
                 variant?: "standard";
                 /**
                  * @description Only plans in effect on this date. Plans without `validFrom` do not match.
@@ -5108,12 +5112,12 @@ export interface operations {
                  * @example yearly physical
                  */
                 serviceName?: components["schemas"]["Words"];
-                /** @description Search text, as typed into a search box. A plan matches if each word is in its name, insurer, type, metal level, or state, or begins its HIOS ID. These words match whether joined or apart, and insurers also match by short names such as BCBS. A plan also matches if it covers a service whose name contains the words, or if the text is its ID, including the ID in the imported file. The last word may be incomplete. Case is ignored. Adds `highlights` to each plan. */
+                /** @description Search text, as typed into a search box. A plan matches if each word is in its name, insurer, type, metal level, or state, or begins its HIOS ID. Spaces between words do not matter, so `bluecross` finds Blue Cross. Insurers also match by short names such as BCBS. A plan also matches if it covers a service whose name contains the words, or if the text is its ID, including the ID in the imported file. The last word may be incomplete. Case is ignored. Adds `highlights` to each plan. */
                 q?: components["schemas"]["Words"];
                 /** @description Minimum copay of the plan itself, not of its services. */
                 copayMin?: components["schemas"]["Amount"];
                 /**
-                 * @description Maximum copay of the plan itself, not of its services. A copay of 0 is unknown, and does not match, if none of the plan's benefits has a price.
+                 * @description Maximum copay of the plan itself, not of its services. If a plan's copay is 0 and none of its benefits has a price, the copay counts as unknown, and the plan does not match.
                  * @example 23
                  */
                 copayMax?: components["schemas"]["Amount"];
@@ -5143,12 +5147,12 @@ export interface operations {
                 createdFrom?: components["schemas"]["Day"];
                 /** @description Latest `creationDate`, inclusive. */
                 createdTo?: components["schemas"]["Day"];
-                /** @description Sort order; `-` means descending. Names sort alphabetically, ignoring case and accents. Plans without the value come last, and ties are sorted by `objectId`. `serviceCopay` is the copay for the service that `service` or `serviceName` selects. The last four require `county` and `age`. They are the monthly premium and the yearly cost with no care, with diabetes care, and in the worst case, when the member reaches the out-of-pocket maximum. */
+                /** @description Sort order; `-` means descending. Names sort alphabetically, ignoring case and accents. Plans without the value come last, and ties are sorted by `objectId`. `serviceCopay` is the copay for the service that `service` or `serviceName` selects. `premium` (monthly), `yearWithoutCare`, `yearWithDiabetes`, and `yearAtMost` (the worst case) require `county` and `age`. */
                 sort?: "objectId" | "planType" | "-planType" | "creationDate" | "-creationDate" | "planName" | "-planName" | "deductible" | "-deductible" | "outOfPocketLimit" | "-outOfPocketLimit" | "serviceCopay" | "-serviceCopay" | "premium" | "yearWithoutCare" | "yearWithDiabetes" | "yearAtMost";
                 /** @description `total` adds the exact number of matching plans. `plan` adds the full plan to each item, as `getPlan` returns it, and caps `limit` at 20. The full plan may be newer than the index, and is absent if it has since been deleted. With `meant`, a `q` that finds nothing is tried with its typos corrected. */
                 include?: ("plan" | "total" | "meant")[];
                 /**
-                 * @description Adds the 50 most frequent values of these fields among the matching plans, with their counts. Repeat the parameter for several fields. Each count is what the filter of the same name lists: values that differ only in case are one, and Expanded Bronze also counts as Bronze.
+                 * @description Adds the 50 most frequent values of these fields among the matching plans, with their counts. Repeat the parameter for several fields. A count is the number of plans that you get by filtering on that value. So values that differ only in case are counted together, and Expanded Bronze plans also count as Bronze.
                  * @example [
                  *       "metalLevel"
                  *     ]
@@ -5424,7 +5428,7 @@ export interface operations {
             /** @description The quote. */
             200: {
                 headers: {
-                    /** @description A census is personal, so no cache may keep its quote. */
+                    /** @description A census contains personal information, so its quote must not be cached. */
                     "Cache-Control": "no-store";
                     [name: string]: unknown;
                 };
@@ -5620,7 +5624,7 @@ export interface operations {
                  */
                 "If-None-Match"?: components["parameters"]["IfNoneMatch"];
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. A different change to the plan with the same key is processed as a new request, and the key then refers to that request.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a different change to the plan, that change is made, and the first response is forgotten.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["ChangeIdempotencyKey"];
@@ -5766,7 +5770,7 @@ export interface operations {
                  */
                 "If-None-Match"?: components["parameters"]["IfNoneMatch"];
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. A different change to the plan with the same key is processed as a new request, and the key then refers to that request.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a different change to the plan, that change is made, and the first response is forgotten.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["ChangeIdempotencyKey"];
@@ -5837,7 +5841,7 @@ export interface operations {
                  */
                 "If-None-Match"?: components["parameters"]["IfNoneMatch"];
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. A different change to the plan with the same key is processed as a new request, and the key then refers to that request.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a different change to the plan, that change is made, and the first response is forgotten.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["ChangeIdempotencyKey"];
@@ -6016,7 +6020,7 @@ export interface operations {
                  */
                 "If-Match"?: components["parameters"]["IfMatch"];
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. A different change to the plan with the same key is processed as a new request, and the key then refers to that request.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a different change to the plan, that change is made, and the first response is forgotten.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["ChangeIdempotencyKey"];
@@ -6554,7 +6558,7 @@ export interface operations {
                 metalLevel?: components["schemas"]["Words"];
                 /** @description Only this county of the state. */
                 county?: components["schemas"]["County"];
-                /** @description The insurer whose rates `whatIfPercent` changes, as `issuer` names it in the answer. */
+                /** @description The insurer whose rates `whatIfPercent` changes. Use its name as it appears in the response's `issuer`. */
                 whatIfIssuer?: components["schemas"]["Words"];
                 /** @description Changes each of that insurer's rates for `planYear` by this percentage before plans are ranked and benchmarks are chosen. Nothing is saved. */
                 whatIfPercent?: number;

@@ -16,7 +16,7 @@ const nameVariants = (objectIds: readonly string[]): string =>
 
 type Undo = ((writes: readonly Written[]) => void) | undefined;
 
-/** Who changed the plan, and what. Each save can be undone without affecting later ones. */
+/** Who changed the plan, and what. An undo keeps later saves, and is refused if they changed the same values. */
 export function History(props: {
   readonly objectId: string;
   readonly plans: readonly Plan[];
