@@ -53,7 +53,8 @@
 {{- /* As in src/config/collector.ts. */}}
 {{- $variables := dict "BUN_JSC_forceRAMSize" "134217728" }}
 {{- if eq .component "api" }}
-  {{- $variables = dict "BUN_JSC_forceRAMSize" "33554432" "BUN_JSC_largeHeapGrowthFactor" "1.15" "BUN_JSC_minEdenToOldGenerationRatio" "0.12" }}
+  {{- $_ := set $variables "BUN_JSC_largeHeapGrowthFactor" "1.15" }}
+  {{- $_ := set $variables "BUN_JSC_minEdenToOldGenerationRatio" "0.12" }}
 {{- end }}
 {{- if or $values.ca.secretName $values.ca.configMapName }}
   {{- $_ := set $variables "NODE_EXTRA_CA_CERTS" "/etc/planbase-ca/ca.crt" }}
