@@ -37,7 +37,7 @@ export function planDocuments({ plan, revision, body, bucket, checksum }: PlanAt
   if (body === undefined) return [];
   // The contract has accepted it.
   const parsed = JSON.parse(body) as Plan;
-  const attributes = Object.entries(parsed.attributes ?? {}).map(([name, text]) => `${name}:${text}`);
+  const attributes = listAttributes(parsed);
   const places = listPlaces(parsed);
   const own = {
     ...toWordFields(parsed),
@@ -59,3 +59,7 @@ export function planDocuments({ plan, revision, body, bucket, checksum }: PlanAt
     },
   }));
 }
+
+/** Returns a plan's attributes as the index has them. */
+export const listAttributes = ({ attributes = {} }: Plan): string[] =>
+  Object.entries(attributes).map(([name, text]) => `${name}:${text}`);

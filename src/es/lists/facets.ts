@@ -1,10 +1,10 @@
 /** A facet counts each value as the filter of the same name would list it. */
 import type { Query, Search } from '../client.ts';
 import { countEach, type Hits, type PageBounds } from '../pages.ts';
-import { hasLabel, type labels, listFiltersFor, toKey } from './labels.ts';
+import { hasLabel, type Label, listFiltersFor, toKey } from './labels.ts';
 
 /** The fields whose values can be counted. */
-export type Facet = 'planYear' | (typeof labels)[number];
+export type Facet = 'planYear' | Label;
 
 export interface FacetValue {
   readonly value: string;

@@ -10,6 +10,7 @@ import {
 } from './clauses.ts';
 import type { EarlierIndex } from './earlier-index.ts';
 import { hasLabel, labels } from './labels.ts';
+import { hasOtherVariant } from './other-variants.ts';
 import { planHas } from './plan-names.ts';
 import {
   hasService,
@@ -83,7 +84,7 @@ export function planClauses(filter: PlanFilter, earlier?: EarlierIndex): Query[]
       return values === undefined ? [] : [anyOf(values.map((value) => hasLabel(field, value)))];
     }),
     ...(filter.attribute ?? []).map((attribute) => hasLabel('attributes', attribute)),
-    ...(variant === undefined ? [] : [{ bool: { must_not: [isOtherVariant] } }]),
+    ...(variant === undefined ? [] : [{ bool: { must_not: [hasOtherVariant] } }]),
     ...(validOn === undefined
       ? []
       : [{ range: { validFrom: { lte: validOn } } }, inRangeOrAbsent('validTo', { gte: validOn })]),
@@ -97,9 +98,3 @@ export function planClauses(filter: PlanFilter, earlier?: EarlierIndex): Query[]
     ...range('creationDate', createdFrom, createdTo),
   ];
 }
-
-/**
- * Matches the variants of a CMS plan besides the standard one on the exchange (01): off it (00), and for people with low
- * incomes (02 to 06). Plans of earlier imports have the two digits only at the end of their CMS id.
- */
-const isOtherVariant: Query = { regexp: { attributes: '(variant:|hiosPlanId:.*-)0[02-6]' } };

@@ -10,12 +10,10 @@ import {
   type PlanSummary,
 } from '../../es/lists/plans.ts';
 import type { Cost, PricedPlan } from '../../insurance/markets/price-county.ts';
+import { toCardTest } from './card-filter.ts';
 
 /** Beyond all amounts, so that plans whose cost is unknown come last, by their premiums. */
 const unknownCents = 1e12;
-
-/** The conditions that every priced plan meets, and the one that lists those among them that cost little enough. */
-const ofPricing: ReadonlySet<string> = new Set<keyof PlanFilter>(['org', 'planYear', 'county', 'premiumMax']);
 
 /** Finds a page of plans by a cost. The index is asked only for what memory lacks: other conditions, facets, highlights. */
 export async function findPlansByCost(
@@ -25,13 +23,9 @@ export async function findPlansByCost(
   { after, ...bounds }: PlanPageBounds,
   counts: Counts,
 ): Promise<FoundPlans> {
-  const needsIndex =
-    counts.facets.length > 0 ||
-    Object.entries(filter).some(([name, value]) => value !== undefined && !ofPricing.has(name));
-  const all = filter.premiumMax ?? filter.county ?? [];
-  const { ids, counted } = needsIndex
-    ? await findPlanIds(search, filter, { ...bounds, limit: priced.size }, counts)
-    : { ids: all, counted: counts.total ? { total: all.length } : {} };
+  const { ids, counted } =
+    findInMemory(filter, priced, counts) ??
+    (await findPlanIds(search, filter, { ...bounds, limit: priced.size }, counts));
   const rest = ids
     .map((id) => {
       const costs = priced.get(id)?.costs;
@@ -53,6 +47,17 @@ export async function findPlansByCost(
     end,
     counted,
   };
+}
+
+/** Like `findPlanIds`, but returns undefined if only the index can answer. */
+function findInMemory(filter: PlanFilter, priced: ReadonlyMap<string, PricedPlan>, counts: Counts) {
+  const accepts = toCardTest(filter);
+  if (accepts === undefined || counts.facets.length > 0) return undefined;
+  const ids = (filter.premiumMax ?? filter.county ?? []).filter((id) => {
+    const plan = priced.get(id);
+    return plan !== undefined && accepts(plan.card);
+  });
+  return { ids, counted: counts.total ? { total: ids.length } : {} };
 }
 
 function toSummary({ card }: PricedPlan): PlanSummary {

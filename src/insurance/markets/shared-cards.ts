@@ -1,3 +1,4 @@
+import { isOtherVariant } from '../../es/lists/other-variants.ts';
 import type { Plan } from '../../plan/types.ts';
 import type { Rates } from '../rules/rating/premium.ts';
 import { type BenefitTerms, type PlanCard, type RateCard, toPlanCard } from '../rules/rating/rate-card.ts';
@@ -13,6 +14,10 @@ export interface StoredCard extends PlanCard {
   readonly revision: number;
   /** Unlike `issuer`, only what the plan itself says. */
   readonly statedIssuer: string | undefined;
+  /** Unlike `kind.market`, in the plan's own words. */
+  readonly statedMarket: string | undefined;
+  /** Whether a list with `variant=standard` leaves it out. */
+  readonly isOtherVariant: boolean;
   /** An estimate of the memory that the card has added, with the parts that it was the first to have. */
   readonly bytes: number;
 }
@@ -34,7 +39,7 @@ interface Shared {
 }
 
 /** Includes what quotes remember of a plan, such as the two lists of its expected costs. */
-const cardBytes = 1_300;
+const cardBytes = 1_320;
 const rateCardBytes = 40;
 
 /** Plan cards in little memory. A plan has one card, however many counties use it, and cards share their equal parts. */
@@ -114,7 +119,10 @@ export class SharedCards {
     share(`codes ${codes}`, undefined, () => 160 * codes.length);
     for (const code in benefits)
       benefits[code] = share(JSON.stringify(benefits[code]), benefits[code] as BenefitTerms, measureTerms);
-    const issuer = card.issuer && share(`issuer ${card.issuer}`, card.issuer, (name) => 2 * name.length);
+    const shareName = (name: string | undefined) =>
+      name && share(`name ${name}`, name, () => 2 * name.length);
+    const issuer = shareName(card.issuer);
+    const statedMarket = shareName(plan.market);
     const texts = JSON.stringify([plan.objectId, plan.planName, plan.documents]);
     const bytes =
       cardBytes + texts.length + 8 * parts.length + measureBenefits(codes) + rateCardBytes * rates.length;
@@ -125,6 +133,8 @@ export class SharedCards {
       issuer,
       revision,
       statedIssuer: plan.issuer && issuer,
+      statedMarket,
+      isOtherVariant: isOtherVariant(plan),
       bytes: addedBytes,
     };
     return { card: stored, parts, singles, rateCards: new Array(rates.length), bytes, users: 1 };
