@@ -35,6 +35,19 @@ export function toQuoteKind(token: string, household: object, choices: readonly 
   };
 }
 
+/** Returns the path of the manual's list by premium. */
+export const toListPath = (county: string) =>
+  `/v1/plans?planYear=${federal.planYear}&county=${county}&age=${age}` +
+  '&metalLevel=Silver&market=Individual&variant=standard&sort=premium';
+
+export const toListKind = (token: string, choices: readonly string[]): RequestKind => ({
+  method: 'GET',
+  path: toListPath('@CHOICE@'),
+  headers: toHeaders(token),
+  choices,
+  status: 200,
+});
+
 /** A county, and what the files say that the shopper can buy there. */
 export interface CountyMarket {
   readonly county: string;

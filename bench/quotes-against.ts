@@ -1,14 +1,14 @@
-/** Warm and cold quotes of two commits, whose API processes read one store with the plans of Texas. */
+/** Warm and cold quotes, and lists by premium, of two commits, whose API processes read one store with the plans of Texas. */
 import { call } from '../local/api.ts';
 import type { Quote } from '../src/plan/types.ts';
 import type { Place } from './bench.ts';
 import { writeFederalFiles } from './federal-files.ts';
 import { listTexasPlans } from './federal-market.ts';
-import { family, listAreas, toQuoteKind } from './federal-quotes.ts';
+import { family, listAreas, toListKind, toListPath, toQuoteKind } from './federal-quotes.ts';
 import { measureCpuTurns } from './harness/compare.ts';
 import { untilIdle } from './harness/cpu.ts';
 import { type Serving, startApi } from './harness/processes.ts';
-import { type Findings, mapPair, type Pair, takeTurn, toMeasure } from './harness/turns.ts';
+import { type Findings, type Measure, mapPair, type Pair, takeTurn, toMeasure } from './harness/turns.ts';
 import { makeFolder, measureImport, untilCopied } from './imports.ts';
 import { openRedis } from './plans.ts';
 
@@ -54,7 +54,7 @@ export async function compareQuotes(place: Place, roots: Pair<string>): Promise<
     }
   }
   const measures = [
-    toMeasure(`CPU of a warm quote in ${areas.flat().length} counties, µs`, warm, ({ cpuUs }) => cpuUs),
+    ...warm,
     { name: 'the first quote in a cold county, ms', turns: cold },
     { name: `${coldCounties} cold counties back to back, ms`, turns: backToBack },
   ];
@@ -69,7 +69,30 @@ async function measureWarm(place: Place, roots: Pair<string>, counties: readonly
   await takeTurn(apis, ({ pid }) => untilIdle(pid));
   const request = toQuoteKind(place.token, family, counties);
   const [subject, baseline] = mapPair(apis, ({ url, pid }) => ({ url, pids: [pid], request }));
-  return await measureCpuTurns({ ...place, started }, { subject, baseline, connections: 8, polls: false });
+  const turns = await measureCpuTurns(
+    { ...place, started },
+    { subject, baseline, connections: 8, polls: false },
+  );
+  return [
+    toMeasure(`CPU of a warm quote in ${counties.length} counties, µs`, turns, ({ cpuUs }) => cpuUs),
+    await measureLists({ ...place, started }, apis, counties, answers),
+  ];
+}
+
+async function measureLists(
+  place: Place,
+  apis: Pair<Serving>,
+  counties: readonly string[],
+  answers: Answers,
+): Promise<Measure> {
+  for (const county of counties)
+    answers.set(`the list in county ${county}`, await takeTurn(apis, (api) => list(place, api, county)));
+  const request = toListKind(place.token, counties);
+  // A side may leave the work to Elasticsearch, and the length of a slice follows the CPU time.
+  const nodes = place.processes.filter(({ name }) => /^es\d/.test(name)).map(({ pid }) => pid);
+  const [subject, baseline] = mapPair(apis, ({ url, pid }) => ({ url, pids: [pid, ...nodes], request }));
+  const turns = await measureCpuTurns(place, { subject, baseline, connections: 8, polls: false });
+  return toMeasure('1,000 lists by premium, with three filters, ms', turns, ({ perS }) => 1e6 / perS);
 }
 
 /** Starts new processes, which have compiled the code for loading and quoting, but hold only these counties. */
@@ -102,4 +125,12 @@ async function quote({ token }: Place, { url }: Serving, county: string): Promis
   const answer: Quote = JSON.parse(text);
   if (answer.subsidy?.status === 'estimated') return answer;
   throw new Error(`County ${county} has no credit: ${status} ${text.slice(0, 1_000)}`);
+}
+
+/** Throws unless the list has plans. */
+async function list({ token }: Place, { url }: Serving, county: string): Promise<unknown> {
+  const { status, text } = await call({ url, token }, 'GET', toListPath(county));
+  const answer = JSON.parse(text);
+  if (answer.items?.length > 0) return answer;
+  throw new Error(`County ${county} has no list: ${status} ${text.slice(0, 1_000)}`);
 }

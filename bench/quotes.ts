@@ -8,7 +8,7 @@ import type { Bench, Place } from './bench.ts';
 import { measureCensus } from './census.ts';
 import { services, writeFederalFiles } from './federal-files.ts';
 import { federal, listPlans, type StandardPlan } from './federal-market.ts';
-import { family, toHeaders, toQuoteKind } from './federal-quotes.ts';
+import { family, toListKind, toQuoteKind } from './federal-quotes.ts';
 import type { RequestKind } from './harness/load.ts';
 import { startLoad } from './harness/processes.ts';
 import { quantile } from './harness/statistics.ts';
@@ -92,9 +92,6 @@ async function measureRates(place: Place, plans: readonly StandardPlan[]): Promi
   const inTexas = plans.filter(({ insurer }) => insurer.state.code === 'TX');
   const [texas, country] = [listCounties(inTexas), listCounties(plans)];
   const toQuote = (household: object, choices = texas) => toQuoteKind(token, household, choices);
-  const ages = family.people.map(({ age }) => `age=${age}`).join('&');
-  const path = `/v1/plans?planYear=${federal.planYear}&county=@CHOICE@&${ages}&sort=premium`;
-  const list: RequestKind = { method: 'GET', path, headers: toHeaders(token), choices: texas, status: 200 };
   const send = (request: RequestKind, connections: number, requests = requestsInRound) =>
     load({ url: apiUrl, request, requests, connections, polls: false });
   const rate = async (request: RequestKind, requests = requestsInRound) =>
@@ -105,7 +102,11 @@ async function measureRates(place: Place, plans: readonly StandardPlan[]): Promi
     [texasName, () => rate(toQuote(family))],
     [`sorted by a year of care of ${care.length} services`, () => rate(toQuote(withCare)), texasName],
     ['quotes in the whole country', () => rate(toQuote(family, country)), texasName],
-    ['GET /v1/plans by county, ages and premium', () => rate(list, requestsInRound / 3), texasName],
+    [
+      'lists by premium, with three filters',
+      () => rate(toListKind(token, texas), requestsInRound / 3),
+      texasName,
+    ],
     [
       `with ${changesPerSecond} changed plans a second`,
       () => whileChanging({ url: apiUrl, token }, inTexas, rate(toQuote(family))),
