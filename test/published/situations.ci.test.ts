@@ -344,6 +344,18 @@ test.each([
   for (const each of offers) expect(await each.count()).toBe(count);
 });
 
+test('a form that is opened before the plans arrive takes their county as the place', async () => {
+  const arrived = Promise.withResolvers();
+  await page.route('**/*.json*', (route) => arrived.promise.then(() => route.continue()));
+  await open('2026-10-20', 'county=48201&age=40&income=45000');
+  await press('Edit');
+  expect(await page.inputValue('#place')).toBe('');
+  arrived.resolve();
+  await page.locator('#start [value$="-01-01"]').waitFor({ state: 'attached' });
+  await page.unrouteAll({ behavior: 'wait' });
+  expect(await page.inputValue('#place')).toContain('Harris');
+});
+
 test('the form asks each question once, and then about those to whom it can apply', async () => {
   await fillIn(december, 'en', houston, [36, 34, 6, 3], '90000');
   await page.click('#job');
