@@ -9,6 +9,7 @@ import { fetchBench } from './fetch.ts';
 import { finderBench } from './finder.ts';
 import { publishBench } from './publish.ts';
 import { quotesBench } from './quotes.ts';
+import { searchBench } from './search.ts';
 import { stallsBench } from './stalls.ts';
 import { wordsBench } from './words.ts';
 import { writesBench } from './writes.ts';
@@ -17,6 +18,7 @@ import { writesBench } from './writes.ts';
 export const benches: readonly (Bench | LoneBench)[] = [
   cachedBench,
   dayBench,
+  searchBench,
   quotesBench,
   finderBench,
   bookBench,
@@ -46,7 +48,6 @@ export const removedNames: ReadonlyMap<string, string> = new Map([
   ['create', './dev load crud'],
   ['commit', './dev load crud'],
   ['functions', './dev bench day'],
-  ['search', './dev bench day'],
   ['plans', './dev bench import'],
   ['growth', './dev bench import'],
   ['failover', './dev chaos --replicas'],

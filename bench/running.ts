@@ -2,30 +2,16 @@ import { readFileSync } from 'node:fs';
 import type { Place } from './bench.ts';
 import { compare } from './harness/compare.ts';
 import { startServer } from './harness/processes.ts';
-import { createPlan, createRequest } from './plans.ts';
+import { createPlan } from './plans.ts';
 
-/** A search with two joins. */
-const search = {
-  query: {
-    bool: {
-      filter: [
-        { has_child: { type: 'planCostShare', query: { range: { copay: { gte: 1 } } } } },
-        { has_child: { type: 'linkedPlanService', query: { exists: { field: 'objectId' } } } },
-      ],
-    },
-  },
-};
-
-/** Measures what the running system costs without writes: memory, cached reads and searches. */
+/** Measures what the running system costs without writes: memory and cached reads. */
 export async function measureRunning(place: Place): Promise<string> {
-  const { apiUrl, elasticsearchUrl, processes, token } = place;
+  const { apiUrl, processes, token } = place;
   const mib = listOwn(place).reduce((sum, { pid }) => sum + residentMib(pid), 0);
   const bare = await startServer(place, 'bare', ['bench/servers/bare.ts'], '/');
   const pidsOf = (part: string) => processes.flatMap(({ name, pid }) => (name.startsWith(part) ? [pid] : []));
   const path = await createPlan(apiUrl, token);
   const read = { method: 'GET', path, headers: { authorization: `Bearer ${token}` }, status: 200 };
-  const find = { ...createRequest(token), path: '/v1/search', body: JSON.stringify(search), status: 200 };
-  const searched = { ...find, path: '/planbase-plans/_search' };
   const requests = await compare(place, [
     {
       name: 'cached GET, against Bun.serve',
@@ -33,13 +19,6 @@ export async function measureRunning(place: Place): Promise<string> {
       polls: true,
       subject: { url: apiUrl, pids: pidsOf('api'), request: read },
       baseline: { url: bare.url, pids: [bare.pid], request: read },
-    },
-    {
-      name: 'search with two joins, against the same sent directly',
-      connections: 8,
-      polls: false,
-      subject: { url: apiUrl, pids: [...pidsOf('api'), ...pidsOf('es')], request: find },
-      baseline: { url: elasticsearchUrl, pids: pidsOf('es'), request: searched },
     },
   ]);
   return `memory of Planbase's processes: ${mib.toFixed(0)} MiB\n${requests}`;

@@ -71,6 +71,12 @@ export class PointInTimeGoneError extends Error {
   override readonly name = 'PointInTimeGoneError';
 }
 
+/**
+ * If the client takes turns among nodes, which spreads the load, a node that has a copy of the shard searches it, and
+ * saves the trip to another. Elasticsearch allows no preference with a point in time.
+ */
+const toPreference = ({ connectionPool }: Search) => connectionPool.size > 1 && { preference: '_local' };
+
 const missingContext = 'search_context_missing_exception';
 const maxReasons = 10;
 
@@ -104,7 +110,7 @@ export async function searchDocuments(
   const answer = await withPointInTime(
     search.search(
       {
-        ...(page === undefined && { index: search.names.plans }),
+        ...(page === undefined && { index: search.names.plans, ...toPreference(search) }),
         ...(page !== undefined && {
           pit: { id: page.pointInTime, keep_alive: `${Math.max(page.expiresAtMs - Date.now(), 1)}ms` },
         }),

@@ -4,8 +4,8 @@ import { escapeStep } from '../../plan/document/tree.ts';
 import type { components } from '../../routes/generated/types.ts';
 import type { Fault } from '../../routes/generated/validators.js';
 import type { Caller } from '../../store/commit.ts';
-import { allRelations, listChildren, toProperty, toRelation } from './fields.ts';
-import { isLater, listAsked, listIdentifying, needsChildren } from './later-relations.ts';
+import { allRelations, listParents, toProperty, toRelation } from './fields.ts';
+import { isLater, listAsked, listIdentifying, listRequiredChildren } from './later-relations.ts';
 
 /** Schemas of the contract. */
 export type Schemas = components['schemas'];
@@ -95,7 +95,7 @@ export class Compilation {
   /** Returns the relation that the contract allows under this name. Naming it asks for it, and for its parent. */
   relation(name: string): string {
     const relation = toRelation(name);
-    this.ask([relation, ...allRelations.filter((parent) => listChildren(parent).includes(relation))]);
+    this.ask([relation, ...listParents(relation)]);
     return relation;
   }
 
@@ -109,24 +109,27 @@ export class Compilation {
     if (relations.length > 0) this.#needs.push({ at, relations });
   }
 
-  /**
-   * Restricts the outermost query. Later relations are hits only if the search asks for them. If hits need children, the
-   * search is faster without those that have none.
-   */
+  /** Restricts the outermost query. Later relations are hits only if the search asks for them. */
   scopeHits(query: Query): Query {
     this.ask(listAsked(query));
     const identifying = listIdentifying(query);
     if (identifying.length === 0) this.#checkNeeds();
-    const isOfParents = needsChildren(query);
-    const isHit = (relation: string) =>
-      !isLater(relation) ||
-      (this.#asked.has(relation) && (!isOfParents || listChildren(relation).length > 0));
-    if (allRelations.every(isHit)) return this.scope(query);
-    const hits: Query = { terms: { relation: allRelations.filter(isHit) } };
-    if (identifying.length > 0 && !isOfParents)
-      return this.scope({ bool: { must: [query], filter: [anyOf([hits, ...identifying])] } });
-    // Elasticsearch caches the two as one clause. A term that most documents have is slow, and never cached.
-    const filter = [...(this.visible === undefined ? [] : [this.visible]), hits];
+    // Only these can match anyway, and one relation is faster to check than several.
+    const [child] = listRequiredChildren(query);
+    if (child !== undefined) return this.#scopeTo(listParents(child), query);
+    const relations = allRelations.filter((relation) => !isLater(relation) || this.#asked.has(relation));
+    if (relations.length === allRelations.length) return this.scope(query);
+    if (identifying.length === 0) return this.#scopeTo(relations, query);
+    const hits = anyOf([{ terms: { relation: relations } }, ...identifying]);
+    return this.scope({ bool: { must: [query], filter: [hits] } });
+  }
+
+  /** Elasticsearch caches the two filters as one clause. A term that most documents have is slow, and never cached. */
+  #scopeTo(relations: string[], query: Query): Query {
+    const filter = [
+      ...(this.visible === undefined ? [] : [this.visible]),
+      { terms: { relation: relations } },
+    ];
     return { bool: { must: [query], filter: [{ bool: { filter } }] } };
   }
 

@@ -54,6 +54,9 @@ const childRelations: ReadonlyMap<string, readonly string[]> = new Map(Object.en
 
 export const listChildren = (relation: string): readonly string[] => childRelations.get(relation) ?? [];
 
+export const listParents = (relation: string): string[] =>
+  allRelations.filter((parent) => listChildren(parent).includes(relation));
+
 const holders = new Map(aliasesIn(tree).map(([property, relation]) => [relation, property]));
 
 /** Returns the property that holds the objects of a relation, such as `benefits`. */

@@ -56,9 +56,9 @@ export function listNeeded(query: Query): readonly string[] {
   return required.map(listNeeded).find((list) => list.length > 0) ?? joinAll(choices.map(listNeeded));
 }
 
-/** Whether only objects with children can match. */
-export const needsChildren = (query: Query): boolean =>
-  query.has_child !== undefined || listParts(query).required.some(needsChildren);
+/** Returns the relations of the children that every hit must have. */
+export const listRequiredChildren = (query: Query): string[] =>
+  query.has_child ? [query.has_child.type] : listParts(query).required.flatMap(listRequiredChildren);
 
 /** Returns the clauses that every hit must match, and those of which it must match some. */
 function listParts({ bool, dis_max }: Query): { readonly required: Query[]; readonly choices: Query[] } {
