@@ -13,6 +13,7 @@ import { searchBench } from './search.ts';
 import { stallsBench } from './stalls.ts';
 import { wordsBench } from './words.ts';
 import { writesBench } from './writes.ts';
+import { yearsBench } from './years.ts';
 
 /** All benchmarks, in the order in which they run. */
 export const benches: readonly (Bench | LoneBench)[] = [
@@ -28,6 +29,7 @@ export const benches: readonly (Bench | LoneBench)[] = [
   wordsBench,
   consumersBench,
   countryBench,
+  yearsBench,
   fetchBench,
   publishBench,
 ];
