@@ -24,7 +24,11 @@ services:
   redis:
     ports: ['${DEV_redis}:6379']
     healthcheck:
-      test: [CMD-SHELL, 'redis-cli ping | grep -q PONG']
+      test:
+        - CMD-SHELL
+        - |
+          while reply=$$(timeout 5 redis-cli ping); [ "$${reply%% *}" = LOADING ]; do sleep 1; done
+          [ "$$reply" = PONG ]
   rabbitmq:
     ports: !override ['${DEV_rabbitmq}:5672', '${DEV_rabbitmqManagement}:15672']
   es01:

@@ -8,9 +8,15 @@ x-server: &server
   secrets: [redis_password]
   stop_grace_period: 30s
   healthcheck: &healthcheck
-    test: [CMD-SHELL, 'REDISCLI_AUTH=$$(cat /run/secrets/redis_password) redis-cli ping | grep -q PONG']
+    # Waits for as long as Redis is loading its data, so that only a Redis that does not answer becomes unhealthy.
+    test:
+      - CMD-SHELL
+      - |
+        export REDISCLI_AUTH=$$(cat /run/secrets/redis_password)
+        while reply=$$(timeout 5 redis-cli ping); [ "$${reply%% *}" = LOADING ]; do sleep 1; done
+        [ "$$reply" = PONG ]
     interval: 3s
-    timeout: 5s
+    timeout: 1h
     retries: 40
 
 x-sentinel: &sentinel
@@ -23,6 +29,7 @@ x-sentinel: &sentinel
   # It replaces no primary before it knows the replicas.
   healthcheck:
     <<: *healthcheck
+    timeout: 5s
     test:
       - CMD-SHELL
       - REDISCLI_AUTH=$$(cat /run/secrets/redis_password) redis-cli -p 26379 sentinel master planbase

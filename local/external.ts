@@ -1,12 +1,14 @@
 import { toReason } from '../src/lib/error-reason.ts';
 import { ExplainedError } from '../src/lib/explained-error.ts';
 import { hidePasswords } from '../src/lib/hide-passwords.ts';
+import type { Print } from '../src/terminal/print.ts';
 import { isProduction, program } from '../src/terminal/program.ts';
 import { type Endpoints, type Service, variables } from './endpoints.ts';
-import { redisAnswers } from './engines/redis.ts';
+import { describeLoading, redisAnswers } from './engines/redis.ts';
 import { answersOk } from './part.ts';
 
 const timeoutMs = 3_000;
+const loadingEveryMs = 500;
 
 /** Whether the service at an address is ready. A rejection means that it does not respond. */
 const probes: Readonly<Record<Service, (address: string, signal: AbortSignal) => Promise<boolean>>> = {
@@ -39,6 +41,20 @@ export function findFaults(endpoints: Endpoints, service: Service): Promise<(str
       }
     }),
   );
+}
+
+/** Waits for as long as an external Redis says that it is loading its data. */
+export async function untilLoaded({ external, redisUrl }: Endpoints, print: Print, signal?: AbortSignal) {
+  const isLoading = async () => {
+    const progress = describeLoading(redisUrl, timeoutMs).catch(() => undefined);
+    return (await Promise.race([progress, Bun.sleep(timeoutMs)])) !== undefined;
+  };
+  if (!external.has('redis') || !(await isLoading())) return;
+  print('Waiting for Redis to load its data …');
+  while (await isLoading()) {
+    await Bun.sleep(loadingEveryMs);
+    signal?.throwIfAborted();
+  }
 }
 
 /** Throws a ExplainedError that names those of the external services of which no address works. */

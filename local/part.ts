@@ -16,7 +16,7 @@ export interface Part {
   readonly container?: string;
   /** Added to the environment of the supervisor. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Maximum time from start to ready. */
+  /** Maximum time until it is ready, from its start or its latest progress. */
   readonly readyWithinMs: number;
   /** Time from SIGTERM to SIGKILL. */
   readonly stopWithinMs: number;
@@ -24,6 +24,8 @@ export interface Part {
   prepare?(): Promise<void>;
   /** Whether the part is ready. A rejection means no. */
   probe(signal: AbortSignal): Promise<boolean>;
+  /** Describes the work that keeps the part from being ready. Undefined or a rejection means that there is none. */
+  readProgress?(): Promise<string | undefined>;
 }
 
 export type PartState = 'waiting' | 'starting' | 'ready' | 'backoff' | 'stopping' | 'stopped';
@@ -40,7 +42,7 @@ export interface PartStatus {
   readonly restarts: number;
 }
 
-/** A change of a part's state. */
+/** A change of a part's state, or the progress of one that is starting. */
 export interface PartEvent {
   readonly part: string;
   readonly state: PartState;

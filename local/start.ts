@@ -10,7 +10,7 @@ import { type Control, tryConnect } from './control.ts';
 import { toEndpoints } from './endpoints.ts';
 import { type EngineKind, provideEngines } from './engines/engine-kind.ts';
 import { noticeMove } from './engines/place.ts';
-import { requireExternal } from './external.ts';
+import { requireExternal, untilLoaded } from './external.ts';
 import { type Environment, type Instance, makeFolder, replicasFile, replicasVariable } from './instance.ts';
 import type { Part, PartEvent } from './part.ts';
 import { makeParts } from './parts.ts';
@@ -82,6 +82,7 @@ async function launch(options: StartOptions): Promise<Started> {
   await stopLeftovers(instance, print);
   if (purge) await purgeData(instance, print);
   const endpoints = toEndpoints(instance, env);
+  await untilLoaded(endpoints, print, signal);
   await requireExternal(endpoints);
   noticeMove(instance, print);
   await provideEngines(instance, { external: endpoints.external, kind, print, signal });

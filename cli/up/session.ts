@@ -91,9 +91,9 @@ async function startSupervised(options: Options): Promise<Session | undefined> {
 function eventPrinter(print: Print): (event: PartEvent) => void {
   const startedAtMs = new Map<string, number>();
   return ({ part, state, detail, atMs }) => {
-    if (state === 'starting') startedAtMs.set(part, atMs);
+    if (state === 'starting' && detail === undefined) startedAtMs.set(part, atMs);
     const tookMs = atMs - (startedAtMs.get(part) ?? 0);
     const note = state === 'ready' ? `(${seconds(tookMs)})` : (detail ?? '');
-    print(`${part.padEnd(18)}${state === 'backoff' ? '' : `${state} `}${note}`);
+    print(`${part.padEnd(18)}${detail === undefined ? `${state} ` : ''}${note}`);
   };
 }

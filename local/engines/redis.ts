@@ -40,6 +40,7 @@ function toPart(
     readyWithinMs: 60_000,
     stopWithinMs: 15_000,
     probe: () => redisAnswers(`redis://127.0.0.1:${ports[port]}`),
+    readProgress: () => describeLoading(`redis://127.0.0.1:${ports[port]}`),
     ...more,
   };
 }
@@ -125,6 +126,14 @@ function redisSettings({ ports }: Instance, folder: string): Record<string, stri
 /** Whether Redis executes commands, which it does not while it loads its data. */
 export async function redisAnswers(url: string, connectionTimeout = 1_000): Promise<boolean> {
   return (await sendCommand(url, connectionTimeout, 'PING')) === 'PONG';
+}
+
+/** Returns undefined unless Redis is loading its data. */
+export async function describeLoading(url: string, connectionTimeout = 1_000): Promise<string | undefined> {
+  const info = String(await sendCommand(url, connectionTimeout, 'INFO', 'persistence'));
+  if (!/^loading:1/m.test(info)) return undefined;
+  const [, percent = '0'] = /^loading_loaded_perc:(\d+)/m.exec(info) ?? [];
+  return `loading its data (${percent}%)`;
 }
 
 /** Whether a Sentinel knows the replicas, which takes it up to ten seconds. Before, it replaces no primary. */

@@ -8,6 +8,9 @@ import { logFile, logTail, openLog } from './log-file.ts';
 
 const probeEveryMs = 200;
 const probeTimeoutMs = 2_000;
+/** A usual start is over before the first report. */
+const firstProgressMs = 2_000;
+const progressEveryMs = 10_000;
 const firstDelayMs = 500;
 const maxDelayMs = 10_000;
 /** Earlier crashes no longer count when a part has been ready for this long. */
@@ -46,6 +49,7 @@ export class SupervisedPart {
   #wanted = false;
   #retired = false;
   #readySinceMs: number | undefined;
+  #progressMs = Number.NEGATIVE_INFINITY;
   #consecutiveCrashes = 0;
   #restarts = 0;
   #loop: Promise<void> | undefined;
@@ -107,14 +111,17 @@ export class SupervisedPart {
     if (signal === 'SIGKILL') await this.#until(() => this.#process !== target);
   }
 
-  /** Resolves when the part is ready. Rejects if it is stopped, keeps crashing, or takes too long. */
+  /** Resolves when the part is ready. Rejects if it is stopped, keeps crashing, or makes no progress for too long. */
   async whenReady(): Promise<void> {
     const { name, readyWithinMs } = this.part;
     const stopped = () => !this.#wanted;
     const isUnrecoverable = () => this.#consecutiveCrashes >= maxConsecutiveCrashes;
     await this.#until(() => this.#state !== 'waiting');
-    const timeout = AbortSignal.timeout(readyWithinMs);
-    await this.#until(() => this.#state === 'ready' || stopped() || isUnrecoverable(), timeout);
+    const isSettled = () => this.#state === 'ready' || stopped() || isUnrecoverable();
+    for (let leftMs = readyWithinMs; leftMs > 0 && !isSettled(); ) {
+      await this.#until(isSettled, AbortSignal.timeout(Math.ceil(leftMs)));
+      leftMs = this.#progressMs + readyWithinMs - performance.now();
+    }
     if (this.#state === 'ready') return;
     if (stopped()) throw new Error(`${name} was stopped.`);
     const fault = isUnrecoverable()
@@ -206,6 +213,7 @@ export class SupervisedPart {
 
   async #becomeReady(child: Bun.Subprocess): Promise<void> {
     const isRunning = () => child.exitCode === null && child.signalCode === null;
+    let reportAtMs = performance.now() + firstProgressMs;
     while (isRunning()) {
       const succeeded = await this.#probe();
       if (succeeded && isRunning()) {
@@ -213,13 +221,18 @@ export class SupervisedPart {
         if (this.#state === 'starting') this.#enter('ready');
         return;
       }
+      const progress = await withinProbeTime(this.part.readProgress?.());
+      if (progress !== undefined) this.#progressMs = performance.now();
+      if (progress !== undefined && this.#progressMs >= reportAtMs && this.#state === 'starting') {
+        reportAtMs = this.#progressMs + progressEveryMs;
+        this.#enter('starting', progress);
+      }
       await Promise.race([Bun.sleep(probeEveryMs), child.exited]);
     }
   }
 
-  #probe(): Promise<boolean> {
-    const answer = this.part.probe(AbortSignal.timeout(probeTimeoutMs)).catch(() => false);
-    return Promise.race([answer, Bun.sleep(probeTimeoutMs).then(() => false)]);
+  async #probe(): Promise<boolean> {
+    return (await withinProbeTime(this.part.probe(AbortSignal.timeout(probeTimeoutMs)))) ?? false;
   }
 
   #enter(state: PartState, detail?: string): void {
@@ -243,3 +256,7 @@ export class SupervisedPart {
     return promise;
   }
 }
+
+/** Returns undefined if the answer fails or is late. */
+const withinProbeTime = <Answer>(answer: Promise<Answer> | undefined): Promise<Answer | undefined> =>
+  Promise.race([answer?.catch(() => undefined), Bun.sleep(probeTimeoutMs).then(() => undefined)]);

@@ -48,6 +48,8 @@ spec:
     # Redis may need twice its maxmemory while it rewrites the append-only file.
     resources: { requests: { memory: 6Gi } }
   redisConfig: { additionalRedisConfig: store-settings }
+  # The operator's own probe restarts a Redis that needs half a minute to load its data.
+  livenessProbe: { tcpSocket: { port: 6379 } }
   podSecurityContext: { runAsUser: 1000, fsGroup: 1000 }
   storage:
     keepAfterDelete: true
