@@ -2082,6 +2082,20 @@ paths:
           description: Resumes an export after the mark with this token.
           schema: { $ref: '#/components/schemas/Position' }
           example: '1511222400000000.1511222300000000'
+        - name: state
+          in: query
+          style: form
+          explode: true
+          description: >-
+            Only plans in this state. Repeat the parameter for several states. To resume an export, send the same
+            `state` and `planYear` again.
+          schema: { type: array, maxItems: 100, items: { $ref: '#/components/schemas/State' } }
+        - name: planYear
+          in: query
+          style: form
+          explode: true
+          description: Only plans for this plan year. Repeat the parameter for several years.
+          schema: { type: array, maxItems: 20, items: { type: integer, minimum: 1900, maximum: 2999 } }
       responses:
         '200':
           description: The plans, least recently changed first.

@@ -3,11 +3,13 @@ import { type MarketName, toMarketPath } from '../../src/insurance/plan-files/de
 import { isFromCms } from '../../src/insurance/plan-files/imported-plan.ts';
 import type { StoredPlan } from '../../src/insurance/plan-files/layout.ts';
 import { Revisions } from '../../src/insurance/plan-files/revisions.ts';
+import { covers, guessWhereabouts, type Selection, select } from '../../src/plan/selection.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { type Api, DeniedError, get, isDenied, requestMarket, send, toRefusal } from './api.ts';
+import { PlanDownloads } from './plan-downloads.ts';
 import { toCanonicalText } from './plan-text.ts';
-import { readExport } from './read-export.ts';
+import type { ExportedPlan } from './read-export.ts';
 
 type Schemas = components['schemas'];
 
@@ -20,13 +22,15 @@ interface Stored {
   isFound: boolean;
 }
 
-/** All plans of an API, of which it keeps little more than hashes. Reads them when they are first needed. */
+/** The plans of an API, of which it keeps little more than hashes. Reads those of a state and year when one is needed. */
 export class ExportedPlans implements StoredPlans {
   readonly #api: Api;
   readonly #signal: AbortSignal;
   readonly #org: string | undefined;
-  readonly #series = new Set<string | undefined>();
-  #plans: Promise<ReadonlyMap<string, Stored>> | undefined;
+  readonly #downloads: PlanDownloads;
+  readonly #plans = new Map<string, Stored>();
+  /** The series of the file's plans, each with a selection that has all of it. */
+  readonly #series = new Map<string, Selection>();
 
   readonly revisions = new Revisions(async (path, changeToken) => {
     // With 400, no plan can have such an id: the import will say so.
@@ -42,11 +46,19 @@ export class ExportedPlans implements StoredPlans {
     this.#api = api;
     this.#signal = signal;
     this.#org = org;
+    this.#downloads = new PlanDownloads(api, signal, (exported) => this.#add(exported));
+  }
+
+  expect(selection: Selection): void {
+    this.#downloads.expected = selection;
   }
 
   async find(objectId: string, plan: Plan | undefined) {
-    const stored = (await this.#load()).get(objectId);
-    if (plan !== undefined) this.#series.add(toSeries(plan));
+    const selection = select([plan ?? guessWhereabouts(objectId)]);
+    await this.#downloads.loadPlan(objectId, selection);
+    const series = plan && toSeries(plan);
+    if (series !== undefined) this.#series.set(series, selection);
+    const stored = this.#plans.get(objectId);
     if (stored === undefined) return undefined;
     stored.isFound = true;
     return { revision: stored.revision, isSame: plan !== undefined && stored.hash === hash(plan) };
@@ -54,7 +66,7 @@ export class ExportedPlans implements StoredPlans {
 
   async isReadable() {
     try {
-      await this.#load();
+      await this.#downloads.open();
       return true;
     } catch (error) {
       if (error instanceof DeniedError) return false;
@@ -63,20 +75,17 @@ export class ExportedPlans implements StoredPlans {
   }
 
   async findAny(objectIds: readonly string[]) {
-    const plans = await this.#load();
-    return objectIds.find((objectId) => plans.has(objectId));
+    const remaining = await this.#downloads.open();
+    return objectIds.find((objectId) => this.#plans.has(objectId) || remaining.has(objectId));
   }
 
   async listCmsPlans(state: string, planYear: number) {
-    return [...(await this.#load()).values()].flatMap(({ summary }) =>
-      summary?.state === state && summary.planYear === planYear && isFromCms(summary) ? summary.objectId : [],
-    );
+    const plans = await this.#listSummaries(select([{ state, planYear }]));
+    return plans.filter(isFromCms).map(({ objectId }) => objectId);
   }
 
   async listPlans(state: string, planYear?: number) {
-    return [...(await this.#load()).values()].flatMap(({ summary }) =>
-      summary?.state === state && summary.planYear === (planYear ?? summary.planYear) ? summary.objectId : [],
-    );
+    return (await this.#listSummaries(select([{ state, planYear }]))).map(({ objectId }) => objectId);
   }
 
   async readDeclaration(market: MarketName) {
@@ -91,8 +100,8 @@ export class ExportedPlans implements StoredPlans {
     throw await toRefusal(this.#api, toMarketPath(market), response);
   }
 
-  async *list(): AsyncGenerator<StoredPlan> {
-    for (const { summary } of (await this.#load()).values()) if (summary !== undefined) yield summary;
+  async *list(selection: Selection): AsyncGenerator<StoredPlan> {
+    yield* await this.#listSummaries(selection);
   }
 
   /** Returns what happens to a plan if a line deletes this revision of it. */
@@ -104,31 +113,29 @@ export class ExportedPlans implements StoredPlans {
 
   /** Returns stored plans that the file lacks, although it has others of their series. */
   async listMissing(): Promise<readonly string[]> {
-    return [...(await this.#load())].flatMap(([objectId, { series, isFound }]) =>
-      isFound || series === undefined || !this.#series.has(series) ? [] : [objectId],
+    for (const selection of this.#series.values()) await this.#downloads.load(selection);
+    return [...this.#plans]
+      .filter(([, { series, isFound }]) => !isFound && series !== undefined && this.#series.has(series))
+      .sort(([, a], [, b]) => a.revision - b.revision)
+      .map(([objectId]) => objectId);
+  }
+
+  async #listSummaries(selection: Selection): Promise<StoredPlan[]> {
+    await this.#downloads.load(selection);
+    return [...this.#plans.values()].flatMap(({ summary }) =>
+      summary !== undefined && covers(selection, select([summary])) ? summary : [],
     );
   }
 
-  #load(): Promise<ReadonlyMap<string, Stored>> {
-    this.#plans ??= this.#readAll();
-    return this.#plans;
-  }
-
-  async #readAll(): Promise<ReadonlyMap<string, Stored>> {
-    const plans = new Map<string, Stored>();
-    const exported = readExport(this.#api, this.#signal, { hasRevisions: true });
-    for await (const { plan, revision = 0, line } of exported) {
-      const summary = plan._org === this.#org ? summarize(plan) : undefined;
-      plans.set(plan.objectId, {
-        revision,
-        // An export has each plan in its canonical form.
-        hash: Bun.hash(line.subarray(line.indexOf(openingBrace, 1), -1)),
-        series: toSeries(plan),
-        summary,
-        isFound: false,
-      });
-    }
-    return plans;
+  #add({ plan, revision = 0, line }: ExportedPlan): void {
+    this.#plans.set(plan.objectId, {
+      revision,
+      // An export has each plan in its canonical form.
+      hash: Bun.hash(line.subarray(line.indexOf(openingBrace, 1), -1)),
+      series: toSeries(plan),
+      summary: plan._org === this.#org ? summarize(plan) : undefined,
+      isFound: false,
+    });
   }
 }
 

@@ -5,6 +5,7 @@ import { canonical } from '../../src/json/canonical.ts';
 import { readLines } from '../../src/json/lines.ts';
 import { delay } from '../../src/lib/delay.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import type { Selection } from '../../src/plan/selection.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { type Api, send, toRefusal } from './api.ts';
 
@@ -15,22 +16,25 @@ export interface ExportedPlan extends PlanAtRevision {
   readonly line: Uint8Array;
 }
 
+interface ExportOptions {
+  /** Whether plans and their lines come with their revision. */
+  readonly hasRevisions?: boolean;
+  /** The plans that are needed. Others may come, too. */
+  readonly selection?: Selection;
+}
+
 /** How often in a row a response may break off, or bring nothing new. */
 const maxAttempts = 5;
 const retryDelayMs = 300;
 
-/**
- * Yields every plan once, as it was at some moment of the export. Throws an ExplainedError rather than leave one out.
- *
- * @param hasRevisions whether plans and their lines come with their revision
- */
+/** Yields every plan once, as it was at some moment of the export. Throws an ExplainedError rather than leave one out. */
 export async function* readExport(
   api: Api,
   signal: AbortSignal,
-  { hasRevisions = false } = {},
+  options: ExportOptions = {},
 ): AsyncGenerator<ExportedPlan> {
   const seen = new Set<string>();
-  for await (const exported of new Export(api, signal, hasRevisions).read()) {
+  for await (const exported of new Export(api, signal, options).read()) {
     if (seen.has(exported.plan.objectId)) continue;
     seen.add(exported.plan.objectId);
     yield exported;
@@ -41,16 +45,18 @@ class Export {
   readonly #api: Api;
   readonly #signal: AbortSignal;
   readonly #hasRevisions: boolean;
+  readonly #selection: Selection;
   /** Where the export continues. */
   #mark: Schemas['ExportMark'] | undefined;
   /** Where the changes continue. */
   #since: string | null = null;
   #attempts = 0;
 
-  constructor(api: Api, signal: AbortSignal, hasRevisions: boolean) {
+  constructor(api: Api, signal: AbortSignal, { hasRevisions = false, selection = {} }: ExportOptions) {
     this.#api = api;
     this.#signal = signal;
     this.#hasRevisions = hasRevisions;
+    this.#selection = selection;
   }
 
   /** May yield a plan repeatedly. */
@@ -68,7 +74,7 @@ class Export {
       ...(this.#hasRevisions && { hasRevisions: 'true' }),
       ...(this.#mark && { from: this.#mark.token }),
     });
-    const { body, headers } = await this.#request('GET', `/v1/exports?${query}`);
+    const { body, headers } = await this.#requestPlans(query);
     this.#since ??= headers.get('change-token');
     const reader = (body ?? new Blob().stream()).getReader();
     const decoder = new TextDecoder();
@@ -114,9 +120,21 @@ class Export {
     return this.#mark?.complete ? `since ${this.#since}` : `from ${this.#mark?.token}`;
   }
 
-  async #request(method: string, path: string): Promise<Response> {
+  async #requestPlans(query: URLSearchParams): Promise<Response> {
+    const filtered = new URLSearchParams(query);
+    for (const state of this.#selection.state ?? []) filtered.append('state', state);
+    for (const year of this.#selection.planYear ?? []) filtered.append('planYear', `${year}`);
+    if (filtered.size > query.size) {
+      // During an upgrade, a process of 1.0.0 may answer, which refuses filters.
+      const response = await this.#request('GET', `/v1/exports?${filtered}`, [400]);
+      if (response.ok) return response;
+    }
+    return await this.#request('GET', `/v1/exports?${query}`);
+  }
+
+  async #request(method: string, path: string, expected: readonly number[] = []): Promise<Response> {
     const response = await send(this.#api, method, path, undefined, this.#signal);
-    if (!response.ok) throw await toRefusal(this.#api, path, response);
+    if (!response.ok && !expected.includes(response.status)) throw await toRefusal(this.#api, path, response);
     return response;
   }
 }

@@ -10,7 +10,9 @@ import { startStore } from './own-store.ts';
 const { store, create } = await startStore();
 
 /** Three pages of 200 plans at most. A text in each looks like the end of a line. */
-const plans = Array.from({ length: 401 }, (_, number) => JSON.stringify({ number, text: '}\n' }));
+const plans = Array.from({ length: 401 }, (_, number) =>
+  JSON.stringify({ number, planYear: 2025 + (number % 3), state: number % 400 ? 'OK' : 'TX', text: '}\n' }),
+);
 let revisions: string[] = [];
 beforeEach(async () => {
   revisions = [];
@@ -34,7 +36,7 @@ async function readPieces(...args: Parameters<typeof start>) {
 
 const decode = (piece: Uint8Array | undefined) => new TextDecoder().decode(piece);
 
-async function start(query: { readonly hasMarks?: boolean; readonly hasRevisions?: boolean }, more = {}) {
+async function start(query: Partial<Parameters<typeof exportPlans>[0]['query']>, more = {}) {
   const request = { query, principal, signal: new AbortController().signal };
   const { status, body } = await exportPlans(request as Parameters<typeof exportPlans>[0], {
     ...context,
@@ -63,6 +65,15 @@ test('each line has the revision of its plan on request', async () => {
   const lines = (await readPieces({ hasRevisions: true })).join('').trimEnd().split('\n');
   expect(lines.map((line) => JSON.parse(line))).toEqual(
     plans.map((plan, index) => ({ revision: Number(revisions[index]), plan: JSON.parse(plan) })),
+  );
+});
+
+test('a filter skips whole pages, for which only marks are sent', async () => {
+  const state = ['TX', 'NM'];
+  expect((await readPieces({ state })).join('')).toBe(`${plans[0]}\n${plans[400]}\n`);
+  expect((await readPieces({ state, planYear: [2026] })).join('')).toBe(`${plans[400]}\n`);
+  expect(await readPieces({ state: ['NM'], hasMarks: true })).toEqual(
+    Array(4).fill(expect.stringMatching(/^\{"token":.*\}\n$/)),
   );
 });
 

@@ -1,5 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
+import { readMember } from '../../json/read-member.ts';
 import { Failure } from '../../lib/failure.ts';
+import type { Selection } from '../../plan/selection.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { components } from '../../routes/generated/types.ts';
@@ -50,18 +52,22 @@ export const exportPlans: Handlers<Context>['exportPlans'] = async (request, con
     return sent;
   };
 
+  let isCanceled = false;
   /** Returns the next lines; undefined at the end. */
   const nextPage = async (): Promise<string | undefined> => {
-    await yieldToOthers();
-    if (query.hasMarks && closing.aborted) throw new Failure('unavailable', 'The server is shutting down.');
-    const page = await readPage(store, caller, after, head, commitDeadlineMs);
-    if (page === undefined) return undefined;
-    const { bodies, revisions } = page;
-    after = page.reached;
-    const lines = query.hasRevisions
-      ? bodies.map((plan, index) => `{"revision":${revisions[index]},"plan":${plan}}`)
-      : bodies;
-    return hold(`${lines.join('\n')}\n${mark()}`);
+    while (!isCanceled) {
+      await yieldToOthers();
+      if (query.hasMarks && closing.aborted) throw new Failure('unavailable', 'The server is shutting down.');
+      const page = await readPage(store, caller, after, head, commitDeadlineMs);
+      if (page === undefined) break;
+      after = page.reached;
+      const lines = page.bodies.flatMap((plan, index) => {
+        if (!isSelected(plan, query)) return [];
+        return query.hasRevisions ? `{"revision":${page.revisions[index]},"plan":${plan}}\n` : `${plan}\n`;
+      });
+      if (lines.length > 0 || query.hasMarks) return hold(lines.join('') + mark());
+    }
+    return undefined;
   };
   let stalled: ReturnType<typeof setTimeout> | undefined;
   let reading: Promise<string | undefined> | undefined;
@@ -95,6 +101,7 @@ export const exportPlans: Handlers<Context>['exportPlans'] = async (request, con
         controller.close();
       },
       async cancel() {
+        isCanceled = true;
         clearTimeout(stalled);
         await reading?.catch(() => {});
         slot.dispose();
@@ -104,6 +111,13 @@ export const exportPlans: Handlers<Context>['exportPlans'] = async (request, con
   );
   return { status: 200, headers: { 'change-token': encodePosition(head) }, body };
 };
+
+/** @param plan in its canonical form, which begins with `_org` */
+function isSelected(plan: string, { state, planYear }: Selection): boolean {
+  const allows = (name: string, values: readonly unknown[] | undefined) =>
+    values === undefined || values.includes(readMember(plan, name));
+  return allows('state', state) && allows('planYear', planYear);
+}
 
 /**
  * Returns where an export begins.

@@ -30,6 +30,8 @@ export async function readStated(
   files: readonly File[],
   stored?: ReadOptions['stored'],
 ): Promise<StatedPlan[]> {
-  const items = await Array.fromAsync((await openFiles(files))?.read({ org: 'example.com', stored }) ?? []);
+  const items = await Array.fromAsync(
+    (await openFiles(files))?.read({ org: 'example.com', listStored: stored && (() => stored) }) ?? [],
+  );
   return items.flatMap((item) => (item.kind === 'plan' ? item.plan : []));
 }

@@ -1,5 +1,6 @@
 /** The decision that an import makes about each plan, and the inputs to it. */
 
+import type { Selection } from '../../plan/selection.ts';
 import type { Plan } from '../../plan/types.ts';
 import type { ChangeLine } from '../rules/document/describe.ts';
 import type { UnreadableCell } from '../sheets/row.ts';
@@ -27,8 +28,10 @@ export interface StoredPlans {
   listPlans(state: string, planYear?: number): Promise<readonly string[]>;
   /** Returns what is declared about a market; undefined if the caller may not read that. */
   readDeclaration(market: MarketName): Promise<MarketDeclaration | undefined>;
-  /** Lists the organization's plans. Absent where that would take too long. */
-  list?(): AsyncIterable<StoredPlan>;
+  /** Lists the organization's plans of some states and years. Absent where that would take too long. */
+  list?(selection: Selection): AsyncIterable<StoredPlan>;
+  /** Announces which plans will be asked for, so that they can be read together. */
+  expect?(selection: Selection): void;
   readonly revisions: Revisions;
 }
 

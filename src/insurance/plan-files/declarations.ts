@@ -165,6 +165,10 @@ export class Declarations {
     return this.#zipCodes.size > 0 && this.#markets.size === 0;
   }
 
+  get zipCodeStates(): string[] {
+    return [...this.#zipCodes.keys()];
+  }
+
   /** Adds a market that gets the ZIP codes of its state. */
   addMarket(name: MarketName): void {
     this.#open(name);

@@ -1,4 +1,5 @@
 /** The interface of a file layout, and the results of reading one. */
+import type { Selection } from '../../plan/selection.ts';
 import type { Plan } from '../../plan/types.ts';
 import type { UnreadableCell } from '../sheets/row.ts';
 import type { Table } from '../sheets/table.ts';
@@ -38,8 +39,12 @@ export interface ReadOptions {
   readonly needsPlan?: boolean | undefined;
   /** Whether there are stored plans that a landscape file by itself could check. */
   readonly hasStore?: boolean | undefined;
-  /** Iterated only if CMS rates come without their plans. Undefined if stored plans may not change. */
-  readonly stored?: AsyncIterable<StoredPlan> | Iterable<StoredPlan> | undefined;
+  /** Called only if CMS rates come without their plans. Undefined if stored plans may not change. */
+  readonly listStored?:
+    | ((selection: Selection) => AsyncIterable<StoredPlan> | Iterable<StoredPlan>)
+    | undefined;
+  /** Called with the states and years of all listings, before the first. */
+  readonly onMarkets?: ((selection: Selection) => void) | undefined;
   /** Returns a stored plan, by default at its newest revision. Undefined if stored plans may not change. */
   readonly readPlan?: ((objectId: string, revision?: number) => Promise<Plan | undefined>) | undefined;
   /** Returns a plan as the import would store it; undefined if it would keep the stored one because of a fault. */

@@ -62,7 +62,8 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
     states,
     needsPlan,
     hasStore: stored !== undefined,
-    stored: changeable?.list?.(),
+    listStored: changeable?.list?.bind(changeable),
+    onMarkets: (selection) => stored?.expect?.(selection),
     readPlan: changeable && ((objectId, revision) => changeable.revisions.readPlan(objectId, revision)),
     preview: async (plan) => (await decidePlan(plan, options, corrections)).plan,
   });
@@ -146,7 +147,8 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
   yield* actuarialValues.list();
   yield* checked.findings;
   if (declarations.lacksYears) {
-    for await (const { state, planYear } of stored?.list?.() ?? options.markets ?? [])
+    const markets = stored?.list?.({ state: declarations.zipCodeStates }) ?? options.markets ?? [];
+    for await (const { state, planYear } of markets)
       if (state !== undefined && planYear !== undefined) declarations.addMarket({ org, state, planYear });
   }
   if (declarations.lacksYears)

@@ -447,7 +447,7 @@ export interface Requests {
   };
   exportPlans: {
     readonly params: Readonly<Record<never, never>>;
-    readonly query: { readonly hasMarks: NonNullable<NonNullable<operations['exportPlans']['parameters']['query']>['hasMarks']>; readonly hasRevisions: NonNullable<NonNullable<operations['exportPlans']['parameters']['query']>['hasRevisions']>; readonly from?: NonNullable<NonNullable<operations['exportPlans']['parameters']['query']>['from']>; };
+    readonly query: { readonly hasMarks: NonNullable<NonNullable<operations['exportPlans']['parameters']['query']>['hasMarks']>; readonly hasRevisions: NonNullable<NonNullable<operations['exportPlans']['parameters']['query']>['hasRevisions']>; readonly from?: NonNullable<NonNullable<operations['exportPlans']['parameters']['query']>['from']>; readonly state?: NonNullable<NonNullable<operations['exportPlans']['parameters']['query']>['state']>; readonly planYear?: NonNullable<NonNullable<operations['exportPlans']['parameters']['query']>['planYear']>; };
     readonly headers: Readonly<Record<never, never>>;
     readonly body: undefined;
     readonly principal: Principal;

@@ -388,6 +388,8 @@ export const exportPlansInput = {
     { in: 'query', name: 'hasMarks', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
     { in: 'query', name: 'hasRevisions', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
     { in: 'query', name: 'from', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'query', name: 'state', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkExportPlansQueryState },
+    { in: 'query', name: 'planYear', required: false, scalar: 'integer', list: true, fallback: undefined, check: checks.checkListPlansQueryPlanYear },
   ],
 } as const;
 

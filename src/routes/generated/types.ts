@@ -7193,6 +7193,10 @@ export interface operations {
                  * @example 1511222400000000.1511222300000000
                  */
                 from?: components["schemas"]["Position"];
+                /** @description Only plans in this state. Repeat the parameter for several states. To resume an export, send the same `state` and `planYear` again. */
+                state?: components["schemas"]["State"][];
+                /** @description Only plans for this plan year. Repeat the parameter for several years. */
+                planYear?: number[];
             };
             header?: never;
             path?: never;

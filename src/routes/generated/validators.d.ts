@@ -30,6 +30,7 @@ export declare const checkDrugLists: Check;
 export declare const checkDrugNames: Check;
 export declare const checkEntityTag: Check;
 export declare const checkEntityTags: Check;
+export declare const checkExportPlansQueryState: Check;
 export declare const checkFindPlacesQueryLimit: Check;
 export declare const checkFindings: Check;
 export declare const checkGetDrugNames200ContentEncoding: Check;

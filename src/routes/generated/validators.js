@@ -421,8 +421,8 @@ function validate1315(data, { instancePath = "", parentData, parentDataProperty,
   validate1315.errors = vErrors;
   return errors === 0;
 }
-var checkAmount = validate1356;
-function validate1356(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAmount = validate1357;
+function validate1357(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -432,7 +432,7 @@ function validate1356(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate1356.errors = vErrors;
+  validate1357.errors = vErrors;
   return errors === 0;
 }
 var checkCacheControl = validate1316;
@@ -463,9 +463,9 @@ function validate1317(data, { instancePath = "", parentData, parentDataProperty,
   validate1317.errors = vErrors;
   return errors === 0;
 }
-var checkChangeSetId = validate1357;
+var checkChangeSetId = validate1358;
 var pattern3 = new RegExp("^[A-Za-z0-9._:~-]{1,128}$", "u");
-function validate1357(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1358(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -475,10 +475,10 @@ function validate1357(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1357.errors = vErrors;
+  validate1358.errors = vErrors;
   return errors === 0;
 }
-var checkChangeSets = validate1358;
+var checkChangeSets = validate1359;
 var func3 = Object.prototype.hasOwnProperty;
 var schema700 = { "type": "object", "additionalProperties": false, "required": ["changeSet", "_org", "actors", "firstAt", "lastAt", "created", "changed", "deleted"], "properties": { "changeSet": { "$ref": "#/$defs/ChangeSetId" }, "_org": { "$ref": "#/$defs/RevisionOrg" }, "reason": { "type": "string" }, "actors": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/Actor" } } }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "created": { "type": "integer", "minimum": 0 }, "changed": { "type": "integer", "minimum": 0 }, "deleted": { "type": "integer", "minimum": 0 } } };
 var formats4 = require_formats().fullFormats["date-time"];
@@ -637,7 +637,7 @@ function validate350(data, { instancePath = "", parentData, parentDataProperty, 
   validate350.errors = vErrors;
   return errors === 0;
 }
-function validate1359(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1360(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -704,20 +704,20 @@ function validate1359(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1360.errors = vErrors;
+  return errors === 0;
+}
+function validate1359(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1360(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1360.errors : append(vErrors, validate1360.errors);
+    errors = vErrors.length;
+  }
   validate1359.errors = vErrors;
   return errors === 0;
 }
-function validate1358(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1359(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1359.errors : append(vErrors, validate1359.errors);
-    errors = vErrors.length;
-  }
-  validate1358.errors = vErrors;
-  return errors === 0;
-}
-var checkChanges = validate1362;
+var checkChanges = validate1363;
 var schema801 = { "type": "object", "additionalProperties": false, "required": ["position", "revision", "operation", "objectId", "at", "plan"], "properties": { "position": { "$ref": "#/$defs/Position" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "type": "string", "enum": ["create", "replace", "patch", "delete", "touch"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "actor": { "type": "string" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "at": { "type": "string", "format": "date-time" }, "etag": { "$ref": "#/$defs/EntityTag" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
 var func0 = require_ucs2length().default;
 var func92 = chooseBranch;
@@ -2883,7 +2883,7 @@ function validate418(data, { instancePath = "", parentData, parentDataProperty, 
   validate418.errors = vErrors;
   return errors === 0;
 }
-function validate1363(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1364(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -2942,17 +2942,17 @@ function validate1363(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1363.errors = vErrors;
+  validate1364.errors = vErrors;
   return errors === 0;
 }
-function validate1362(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1363(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate1363(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1363.errors : append(vErrors, validate1363.errors);
+  if (!validate1364(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1364.errors : append(vErrors, validate1364.errors);
     errors = vErrors.length;
   }
-  validate1362.errors = vErrors;
+  validate1363.errors = vErrors;
   return errors === 0;
 }
 var checkChangesLimit = validate1318;
@@ -2973,8 +2973,8 @@ function validate1318(data, { instancePath = "", parentData, parentDataProperty,
   validate1318.errors = vErrors;
   return errors === 0;
 }
-var checkCounty = validate1366;
-function validate1366(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCounty = validate1367;
+function validate1367(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -2990,7 +2990,7 @@ function validate1366(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1366.errors = vErrors;
+  validate1367.errors = vErrors;
   return errors === 0;
 }
 var checkCreatePlanQueryIsDryRun = validate1319;
@@ -3016,8 +3016,8 @@ function validate1320(data, { instancePath = "", parentData, parentDataProperty,
   validate1320.errors = vErrors;
   return errors === 0;
 }
-var checkDay = validate1367;
-function validate1367(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDay = validate1368;
+function validate1368(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -3027,15 +3027,15 @@ function validate1367(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1367.errors = vErrors;
+  validate1368.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetter = validate1368;
+var checkDeadLetter = validate1369;
 var schema782 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "message": { "$ref": "#/$defs/DeadMessage" } } };
 var schema766 = { "type": "string", "enum": ["search", "history"] };
 var schema787 = { "type": "object", "additionalProperties": false, "required": ["headers", "encoding", "content"], "properties": { "messageId": { "type": "string" }, "contentType": { "type": "string" }, "headers": { "type": "object", "additionalProperties": true }, "encoding": { "type": "string", "enum": ["utf-8", "base64"] }, "content": { "type": "string" } } };
 var pattern108 = new RegExp("^[0-9a-f]{32}$", "u");
-function validate1369(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1370(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3229,21 +3229,21 @@ function validate1369(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1370.errors = vErrors;
+  return errors === 0;
+}
+function validate1369(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1370(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1370.errors : append(vErrors, validate1370.errors);
+    errors = vErrors.length;
+  }
   validate1369.errors = vErrors;
   return errors === 0;
 }
-function validate1368(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1369(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1369.errors : append(vErrors, validate1369.errors);
-    errors = vErrors.length;
-  }
-  validate1368.errors = vErrors;
-  return errors === 0;
-}
-var checkDeadLetterId = validate1371;
-function validate1371(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterId = validate1372;
+function validate1372(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -3253,10 +3253,10 @@ function validate1371(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1371.errors = vErrors;
+  validate1372.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterPage = validate1372;
+var checkDeadLetterPage = validate1373;
 var schema769 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" } } };
 function validate397(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -3401,7 +3401,7 @@ function validate397(data, { instancePath = "", parentData, parentDataProperty, 
   validate397.errors = vErrors;
   return errors === 0;
 }
-function validate1373(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1374(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3465,21 +3465,21 @@ function validate1373(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1374.errors = vErrors;
+  return errors === 0;
+}
+function validate1373(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1374(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1374.errors : append(vErrors, validate1374.errors);
+    errors = vErrors.length;
+  }
   validate1373.errors = vErrors;
   return errors === 0;
 }
-function validate1372(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1373(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1373.errors : append(vErrors, validate1373.errors);
-    errors = vErrors.length;
-  }
-  validate1372.errors = vErrors;
-  return errors === 0;
-}
-var checkDeadLetterSummary = validate1376;
-function validate1377(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterSummary = validate1377;
+function validate1378(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3619,20 +3619,20 @@ function validate1377(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1378.errors = vErrors;
+  return errors === 0;
+}
+function validate1377(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1378(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1378.errors : append(vErrors, validate1378.errors);
+    errors = vErrors.length;
+  }
   validate1377.errors = vErrors;
   return errors === 0;
 }
-function validate1376(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1377(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1377.errors : append(vErrors, validate1377.errors);
-    errors = vErrors.length;
-  }
-  validate1376.errors = vErrors;
-  return errors === 0;
-}
-var checkDifference = validate1379;
+var checkDifference = validate1380;
 function validate363(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -3684,7 +3684,7 @@ function validate363(data, { instancePath = "", parentData, parentDataProperty, 
   validate363.errors = vErrors;
   return errors === 0;
 }
-function validate1380(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1381(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3783,23 +3783,23 @@ function validate1380(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1381.errors = vErrors;
+  return errors === 0;
+}
+function validate1380(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1381(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1381.errors : append(vErrors, validate1381.errors);
+    errors = vErrors.length;
+  }
   validate1380.errors = vErrors;
   return errors === 0;
 }
-function validate1379(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1380(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1380.errors : append(vErrors, validate1380.errors);
-    errors = vErrors.length;
-  }
-  validate1379.errors = vErrors;
-  return errors === 0;
-}
-var checkDrugLists = validate1384;
+var checkDrugLists = validate1385;
 var pattern123 = new RegExp("^[0-9]{5}[A-Z]{2}[0-9]{7}$", "u");
 var formats24 = require_formats().fullFormats.int32;
-function validate1385(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1386(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4193,22 +4193,22 @@ function validate1385(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1386.errors = vErrors;
+  return errors === 0;
+}
+function validate1385(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1386(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1386.errors : append(vErrors, validate1386.errors);
+    errors = vErrors.length;
+  }
   validate1385.errors = vErrors;
   return errors === 0;
 }
-function validate1384(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1385(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1385.errors : append(vErrors, validate1385.errors);
-    errors = vErrors.length;
-  }
-  validate1384.errors = vErrors;
-  return errors === 0;
-}
-var checkDrugNames = validate1387;
+var checkDrugNames = validate1388;
 var pattern127 = new RegExp("^[1-9][0-9]*$", "u");
-function validate1388(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1389(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4457,21 +4457,21 @@ function validate1388(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1389.errors = vErrors;
+  return errors === 0;
+}
+function validate1388(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1389(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1389.errors : append(vErrors, validate1389.errors);
+    errors = vErrors.length;
+  }
   validate1388.errors = vErrors;
   return errors === 0;
 }
-function validate1387(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1388(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1388.errors : append(vErrors, validate1388.errors);
-    errors = vErrors.length;
-  }
-  validate1387.errors = vErrors;
-  return errors === 0;
-}
-var checkEntityTag = validate1390;
-function validate1390(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkEntityTag = validate1391;
+function validate1391(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4481,12 +4481,12 @@ function validate1390(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1390.errors = vErrors;
+  validate1391.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTags = validate1391;
+var checkEntityTags = validate1392;
 var pattern6 = new RegExp('^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$', "u");
-function validate1391(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1392(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4499,11 +4499,66 @@ function validate1391(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1391.errors = vErrors;
+  validate1392.errors = vErrors;
   return errors === 0;
 }
-var checkFindPlacesQueryLimit = validate1321;
+var checkExportPlansQueryState = validate1321;
 function validate1321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  const _errs1 = errors;
+  let valid0 = true;
+  const _errs2 = errors;
+  if (Array.isArray(data)) {
+    if (data.length < 101) {
+      errors = (vErrors ??= []).push({});
+    }
+  }
+  var _valid0 = _errs2 === errors;
+  errors = _errs1;
+  if (vErrors !== null) {
+    if (_errs1) {
+      vErrors.length = _errs1;
+    } else {
+      vErrors = null;
+    }
+  }
+  if (!_valid0) {
+    const _errs3 = errors;
+    if (Array.isArray(data)) {
+      const len0 = data.length;
+      for (let i0 = 0;i0 < len0; i0++) {
+        let data0 = data[i0];
+        if (typeof data0 === "string") {
+          if (data0.length > 2 && func0(data0) > 2) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "maxLength", params: { limit: 2 }, message: "must NOT have more than 2 characters" });
+          }
+          if (!pattern24.test(data0)) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^[A-Z]{2}$" }, message: 'must match pattern "' + "^[A-Z]{2}$" + '"' });
+          }
+        } else {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
+        }
+      }
+    }
+    var _valid0 = _errs3 === errors;
+    valid0 = _valid0;
+  }
+  if (!valid0) {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "if", params: { failingKeyword: "else" }, message: 'must match "else" schema' });
+  }
+  if (Array.isArray(data)) {
+    if (data.length > 100) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "maxItems", params: { limit: 100 }, message: "must NOT have more than 100 items" });
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
+  }
+  validate1321.errors = vErrors;
+  return errors === 0;
+}
+var checkFindPlacesQueryLimit = validate1322;
+function validate1322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -4517,10 +4572,10 @@ function validate1321(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1321.errors = vErrors;
+  validate1322.errors = vErrors;
   return errors === 0;
 }
-var checkFindings = validate1392;
+var checkFindings = validate1393;
 var schema723 = { "type": "object", "additionalProperties": false, "required": ["code", "severity", "objectIds", "text"], "properties": { "code": { "type": "string" }, "severity": { "type": "string", "enum": ["illegal", "unusual"] }, "objectIds": { "type": "array", "maxItems": 7, "if": { "minItems": 8 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "limit": { "type": "string" }, "service": { "type": "string" }, "ratingArea": { "type": "integer", "format": "int32" }, "text": { "type": "string" } } };
 function validate370(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -4643,7 +4698,7 @@ function validate370(data, { instancePath = "", parentData, parentDataProperty, 
   validate370.errors = vErrors;
   return errors === 0;
 }
-function validate1393(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1394(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4765,21 +4820,21 @@ function validate1393(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1394.errors = vErrors;
+  return errors === 0;
+}
+function validate1393(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1394(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1394.errors : append(vErrors, validate1394.errors);
+    errors = vErrors.length;
+  }
   validate1393.errors = vErrors;
   return errors === 0;
 }
-function validate1392(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1393(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1393.errors : append(vErrors, validate1393.errors);
-    errors = vErrors.length;
-  }
-  validate1392.errors = vErrors;
-  return errors === 0;
-}
-var checkGetDrugNames200ContentEncoding = validate1322;
-function validate1322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNames200ContentEncoding = validate1323;
+function validate1323(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -4788,11 +4843,11 @@ function validate1322(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "gzip") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "gzip" }, message: "must be equal to constant" });
   }
-  validate1322.errors = vErrors;
+  validate1323.errors = vErrors;
   return errors === 0;
 }
-var checkGetDrugNamesHeaderAcceptEncoding = validate1323;
-function validate1323(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNamesHeaderAcceptEncoding = validate1324;
+function validate1324(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4802,11 +4857,11 @@ function validate1323(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1323.errors = vErrors;
+  validate1324.errors = vErrors;
   return errors === 0;
 }
-var checkGetManifestQueryLimit = validate1324;
-function validate1324(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetManifestQueryLimit = validate1325;
+function validate1325(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -4820,11 +4875,11 @@ function validate1324(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1324.errors = vErrors;
+  validate1325.errors = vErrors;
   return errors === 0;
 }
-var checkGetMarketPathPlanYear = validate1325;
-function validate1325(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetMarketPathPlanYear = validate1326;
+function validate1326(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -4838,11 +4893,11 @@ function validate1325(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1900 }, message: "must be >= 1900" });
     }
   }
-  validate1325.errors = vErrors;
+  validate1326.errors = vErrors;
   return errors === 0;
 }
-var checkGetPlanQueryAsOf = validate1326;
-function validate1326(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetPlanQueryAsOf = validate1327;
+function validate1327(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4852,10 +4907,10 @@ function validate1326(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1326.errors = vErrors;
+  validate1327.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuote = validate1397;
+var checkGroupQuote = validate1398;
 var schema573 = { "type": "object", "additionalProperties": false, "required": ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "employees": { "type": "array", "items": { "type": "object", "additionalProperties": false, "properties": { "error": { "$ref": "#/$defs/Note" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "lowestSilver": { "$ref": "#/$defs/Dollars" }, "plan": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" } } }, "allowance": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "affordableCost": { "$ref": "#/$defs/Dollars" }, "isAffordable": { "type": "boolean" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" } } } }, "failedTotal": { "type": "integer", "format": "int32" }, "affordableTotal": { "type": "integer", "format": "int32" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/GroupQuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
 var schema287 = { "type": "object", "additionalProperties": false, "required": ["landscape"], "properties": { "publisher": { "$ref": "#/$defs/Label" }, "date": { "$ref": "#/$defs/Day" }, "landscape": { "type": "string", "enum": ["agrees", "differs", "unchecked"] }, "isEdited": { "type": "boolean" } } };
 function validate157(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
@@ -5385,7 +5440,7 @@ function validate294(data, { instancePath = "", parentData, parentDataProperty, 
   validate294.errors = vErrors;
   return errors === 0;
 }
-function validate1398(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1399(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5761,20 +5816,20 @@ function validate1398(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1399.errors = vErrors;
+  return errors === 0;
+}
+function validate1398(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1399(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1399.errors : append(vErrors, validate1399.errors);
+    errors = vErrors.length;
+  }
   validate1398.errors = vErrors;
   return errors === 0;
 }
-function validate1397(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1398(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1398.errors : append(vErrors, validate1398.errors);
-    errors = vErrors.length;
-  }
-  validate1397.errors = vErrors;
-  return errors === 0;
-}
-var checkGroupQuoteRequest = validate1404;
+var checkGroupQuoteRequest = validate1405;
 var schema558 = { "type": "object", "additionalProperties": false, "required": ["kind", "employees"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "org": { "$ref": "#/$defs/Org" }, "employees": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/GroupEmployee" } } }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "contribution": { "type": "object", "additionalProperties": false, "properties": { "employee": { "$ref": "#/$defs/Contribution" }, "dependents": { "$ref": "#/$defs/Contribution" } } }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 1000 }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "include": { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["shares"] } } }, "allowance": { "$ref": "#/$defs/MonthlyPrice" } } };
 var schema561 = { "type": "object", "additionalProperties": false, "properties": { "people": { "type": "array", "maxItems": 50, "if": { "minItems": 51 }, "else": { "items": { "type": "object", "additionalProperties": false, "properties": { "age": { "type": "number" }, "usesTobacco": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] } } } } }, "county": { "type": "string", "maxLength": 64 }, "zipCode": { "type": "string", "maxLength": 64 }, "income": { "type": "number" }, "allowance": { "type": "number" } } };
 function validate281(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
@@ -6095,7 +6150,7 @@ function validate190(data, { instancePath = "", parentData, parentDataProperty, 
   validate190.errors = vErrors;
   return errors === 0;
 }
-function validate1405(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1406(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6527,22 +6582,22 @@ function validate1405(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1406.errors = vErrors;
+  return errors === 0;
+}
+function validate1405(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1406(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1406.errors : append(vErrors, validate1406.errors);
+    errors = vErrors.length;
+  }
   validate1405.errors = vErrors;
   return errors === 0;
 }
-function validate1404(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1405(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1405.errors : append(vErrors, validate1405.errors);
-    errors = vErrors.length;
-  }
-  validate1404.errors = vErrors;
-  return errors === 0;
-}
-var checkHeaderText = validate1410;
+var checkHeaderText = validate1411;
 var pattern2 = new RegExp("^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$", "u");
-function validate1410(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1411(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -6555,11 +6610,11 @@ function validate1410(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1410.errors = vErrors;
+  validate1411.errors = vErrors;
   return errors === 0;
 }
-var checkHealth = validate1411;
-function validate1411(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkHealth = validate1412;
+function validate1412(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6583,11 +6638,11 @@ function validate1411(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1411.errors = vErrors;
+  validate1412.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyKey = validate1327;
-function validate1327(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyKey = validate1328;
+function validate1328(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -6600,11 +6655,11 @@ function validate1327(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1327.errors = vErrors;
+  validate1328.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyReplayed = validate1328;
-function validate1328(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyReplayed = validate1329;
+function validate1329(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
@@ -6613,26 +6668,26 @@ function validate1328(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== true) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: true }, message: "must be equal to constant" });
   }
-  validate1328.errors = vErrors;
+  validate1329.errors = vErrors;
   return errors === 0;
 }
-var checkImportPlansQueryExisting = validate1329;
-var schema1377 = { "type": "string", "enum": ["keep", "replace"] };
-function validate1329(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkImportPlansQueryExisting = validate1330;
+var schema1379 = { "type": "string", "enum": ["keep", "replace"] };
+function validate1330(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "keep" || data === "replace")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1377.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1379.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1329.errors = vErrors;
+  validate1330.errors = vErrors;
   return errors === 0;
 }
-var checkIndexing = validate1412;
+var checkIndexing = validate1413;
 var schema273 = { "type": "object", "additionalProperties": false, "required": ["objectId", "committed", "searchable", "state"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "committed": { "type": "integer", "minimum": 1 }, "searchable": { "type": "integer", "minimum": 0 }, "state": { "type": "string", "enum": ["pending", "searchable", "failed"] }, "reason": { "type": "string" }, "timeline": { "$ref": "#/$defs/Timeline" }, "traceId": { "type": "string", "pattern": "^[0-9a-f]{32}$" } } };
-function validate1413(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1414(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6780,37 +6835,37 @@ function validate1413(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1414.errors = vErrors;
+  return errors === 0;
+}
+function validate1413(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1414(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1414.errors : append(vErrors, validate1414.errors);
+    errors = vErrors.length;
+  }
   validate1413.errors = vErrors;
   return errors === 0;
 }
-function validate1412(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1413(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1413.errors : append(vErrors, validate1413.errors);
-    errors = vErrors.length;
-  }
-  validate1412.errors = vErrors;
-  return errors === 0;
-}
-var checkIndexingState = validate1330;
-var schema1378 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
-function validate1330(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIndexingState = validate1331;
+var schema1380 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
+function validate1331(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "pending" || data === "searchable" || data === "failed")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1378.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1380.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1330.errors = vErrors;
+  validate1331.errors = vErrors;
   return errors === 0;
 }
-var checkJsonPatch = validate1415;
+var checkJsonPatch = validate1416;
 var schema212 = { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "anyOf": [{ "title": "add, replace or test", "type": "object", "required": ["op", "path", "value"], "properties": { "op": { "type": "string", "enum": ["add", "replace", "test"] }, "path": { "$ref": "#/$defs/JsonPointer" }, "value": {} } }, { "title": "remove", "type": "object", "required": ["op", "path"], "properties": { "op": { "type": "string", "const": "remove" }, "path": { "$ref": "#/$defs/JsonPointer" } } }, { "title": "move or copy", "type": "object", "required": ["op", "from", "path"], "properties": { "op": { "type": "string", "enum": ["move", "copy"] }, "from": { "$ref": "#/$defs/JsonPointer" }, "path": { "$ref": "#/$defs/JsonPointer" } } }] } } };
 var pattern85 = new RegExp("^(?:/(?:[^~/]|~[01])*)*$", "u");
-function validate1416(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1417(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7007,21 +7062,21 @@ function validate1416(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
+  validate1417.errors = vErrors;
+  return errors === 0;
+}
+function validate1416(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1417(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1417.errors : append(vErrors, validate1417.errors);
+    errors = vErrors.length;
+  }
   validate1416.errors = vErrors;
   return errors === 0;
 }
-function validate1415(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1416(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1416.errors : append(vErrors, validate1416.errors);
-    errors = vErrors.length;
-  }
-  validate1415.errors = vErrors;
-  return errors === 0;
-}
-var checkLimit = validate1331;
-function validate1331(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkLimit = validate1332;
+function validate1332(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7035,11 +7090,11 @@ function validate1331(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1331.errors = vErrors;
+  validate1332.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAge = validate1332;
-function validate1332(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAge = validate1333;
+function validate1333(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7091,12 +7146,12 @@ function validate1332(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1332.errors = vErrors;
+  validate1333.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAttribute = validate1333;
-var pattern377 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
-function validate1333(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAttribute = validate1334;
+var pattern378 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
+function validate1334(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7129,7 +7184,7 @@ function validate1333(data, { instancePath = "", parentData, parentDataProperty,
           if (data0.length < 6 && func0(data0) < 3) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "minLength", params: { limit: 3 }, message: "must NOT have fewer than 3 characters" });
           }
-          if (!pattern377.test(data0)) {
+          if (!pattern378.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" + '"' });
           }
         } else {
@@ -7150,12 +7205,12 @@ function validate1333(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1333.errors = vErrors;
+  validate1334.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryFacets = validate1334;
-var schema1382 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
-function validate1334(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryFacets = validate1335;
+var schema1384 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
+function validate1335(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7185,7 +7240,7 @@ function validate1334(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "planYear" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "issuer" || data0 === "planType")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1382.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1384.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -7202,12 +7257,12 @@ function validate1334(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1334.errors = vErrors;
+  validate1335.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryInclude = validate1335;
-var schema1383 = { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string", "enum": ["plan", "total", "meant"] } } };
-function validate1335(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryInclude = validate1336;
+var schema1385 = { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string", "enum": ["plan", "total", "meant"] } } };
+function validate1336(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7237,7 +7292,7 @@ function validate1335(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "plan" || data0 === "total" || data0 === "meant")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1383.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1385.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -7254,11 +7309,11 @@ function validate1335(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1335.errors = vErrors;
+  validate1336.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMarket = validate1336;
-function validate1336(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMarket = validate1337;
+function validate1337(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7312,11 +7367,11 @@ function validate1336(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1336.errors = vErrors;
+  validate1337.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMetalLevel = validate1337;
-function validate1337(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMetalLevel = validate1338;
+function validate1338(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7370,11 +7425,11 @@ function validate1337(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1337.errors = vErrors;
+  validate1338.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryObjectId = validate1338;
-function validate1338(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryObjectId = validate1339;
+function validate1339(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7428,11 +7483,11 @@ function validate1338(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1338.errors = vErrors;
+  validate1339.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanType = validate1339;
-function validate1339(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanType = validate1340;
+function validate1340(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7445,11 +7500,11 @@ function validate1339(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1339.errors = vErrors;
+  validate1340.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanYear = validate1340;
-function validate1340(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanYear = validate1341;
+function validate1341(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7501,25 +7556,25 @@ function validate1340(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1340.errors = vErrors;
+  validate1341.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQuerySort = validate1341;
-var schema1392 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
-function validate1341(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQuerySort = validate1342;
+var schema1394 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost"] };
+function validate1342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "objectId" || data === "planType" || data === "-planType" || data === "creationDate" || data === "-creationDate" || data === "planName" || data === "-planName" || data === "deductible" || data === "-deductible" || data === "outOfPocketLimit" || data === "-outOfPocketLimit" || data === "serviceCopay" || data === "-serviceCopay" || data === "premium" || data === "yearWithoutCare" || data === "yearWithDiabetes" || data === "yearAtMost")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1392.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1394.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1341.errors = vErrors;
+  validate1342.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryState = validate1342;
-function validate1342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryState = validate1343;
+function validate1343(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7567,25 +7622,25 @@ function validate1342(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1342.errors = vErrors;
+  validate1343.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryVariant = validate1343;
-var schema1394 = { "type": "string", "enum": ["standard"] };
-function validate1343(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryVariant = validate1344;
+var schema1396 = { "type": "string", "enum": ["standard"] };
+function validate1344(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "standard")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1394.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1396.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1343.errors = vErrors;
+  validate1344.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryZipCode = validate1344;
-function validate1344(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryZipCode = validate1345;
+function validate1345(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7601,11 +7656,11 @@ function validate1344(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1344.errors = vErrors;
+  validate1345.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryAge = validate1345;
-function validate1345(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryAge = validate1346;
+function validate1346(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7619,39 +7674,39 @@ function validate1345(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
     }
   }
-  validate1345.errors = vErrors;
-  return errors === 0;
-}
-var checkListPositionsQueryExchange = validate1346;
-var schema1397 = { "type": "string", "enum": ["on", "any"] };
-function validate1346(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (typeof data !== "string") {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
-  }
-  if (!(data === "on" || data === "any")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1397.enum }, message: "must be equal to one of the allowed values" });
-  }
   validate1346.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryMarket = validate1347;
-var schema1398 = { "type": "string", "enum": ["individual", "small-group"] };
+var checkListPositionsQueryExchange = validate1347;
+var schema1399 = { "type": "string", "enum": ["on", "any"] };
 function validate1347(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  if (!(data === "individual" || data === "small-group")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1398.enum }, message: "must be equal to one of the allowed values" });
+  if (!(data === "on" || data === "any")) {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1399.enum }, message: "must be equal to one of the allowed values" });
   }
   validate1347.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryQuarter = validate1348;
+var checkListPositionsQueryMarket = validate1348;
+var schema1400 = { "type": "string", "enum": ["individual", "small-group"] };
 function validate1348(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (typeof data !== "string") {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
+  }
+  if (!(data === "individual" || data === "small-group")) {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1400.enum }, message: "must be equal to one of the allowed values" });
+  }
+  validate1348.errors = vErrors;
+  return errors === 0;
+}
+var checkListPositionsQueryQuarter = validate1349;
+function validate1349(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7665,11 +7720,11 @@ function validate1348(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1348.errors = vErrors;
+  validate1349.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryWhatIfPercent = validate1349;
-function validate1349(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryWhatIfPercent = validate1350;
+function validate1350(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -7682,12 +7737,12 @@ function validate1349(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate1349.errors = vErrors;
+  validate1350.errors = vErrors;
   return errors === 0;
 }
-var checkLocation = validate1350;
+var checkLocation = validate1351;
 var formats2 = /^(?:[a-z][a-z0-9+\-.]*:)?(?:\/?\/(?:(?:[a-z0-9\-._~!$&'()*+,;=:]|%[0-9a-f]{2})*@)?(?:\[(?:(?:(?:(?:[0-9a-f]{1,4}:){6}|::(?:[0-9a-f]{1,4}:){5}|(?:[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){4}|(?:(?:[0-9a-f]{1,4}:){0,1}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){3}|(?:(?:[0-9a-f]{1,4}:){0,2}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){2}|(?:(?:[0-9a-f]{1,4}:){0,3}[0-9a-f]{1,4})?::[0-9a-f]{1,4}:|(?:(?:[0-9a-f]{1,4}:){0,4}[0-9a-f]{1,4})?::)(?:[0-9a-f]{1,4}:[0-9a-f]{1,4}|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?))|(?:(?:[0-9a-f]{1,4}:){0,5}[0-9a-f]{1,4})?::[0-9a-f]{1,4}|(?:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4})?::)|[Vv][0-9a-f]+\.[a-z0-9\-._~!$&'()*+,;=:]+)\]|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?)|(?:[a-z0-9\-._~!$&'"()*+,;=]|%[0-9a-f]{2})*)(?::\d*)?(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*|\/(?:(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?|(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?(?:\?(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?(?:#(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?$/i;
-function validate1350(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1351(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7697,11 +7752,11 @@ function validate1350(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1350.errors = vErrors;
+  validate1351.errors = vErrors;
   return errors === 0;
 }
-var checkManifest = validate1418;
-function validate1419(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkManifest = validate1419;
+function validate1420(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -7807,22 +7862,22 @@ function validate1419(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1420.errors = vErrors;
+  return errors === 0;
+}
+function validate1419(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1420(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1420.errors : append(vErrors, validate1420.errors);
+    errors = vErrors.length;
+  }
   validate1419.errors = vErrors;
   return errors === 0;
 }
-function validate1418(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1419(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1419.errors : append(vErrors, validate1419.errors);
-    errors = vErrors.length;
-  }
-  validate1418.errors = vErrors;
-  return errors === 0;
-}
-var checkMarketDeclaration = validate1421;
+var checkMarketDeclaration = validate1422;
 var schema281 = { "type": "object", "additionalProperties": false, "properties": { "benchmarkPlans": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["kind", "objectIds"], "properties": { "kind": { "type": "string", "enum": ["silver", "dental"] }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "objectIds": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } } } } } }, "optionalPlans": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "zipCodes": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["zipCode", "counties"], "properties": { "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } } } } } }, "crosswalk": { "type": "array", "maxItems": 20000, "if": { "minItems": 20001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["from"], "properties": { "from": { "type": "string", "minLength": 1, "maxLength": 64 }, "to": { "type": "string", "minLength": 1, "maxLength": 64 }, "ageOffTo": { "type": "string", "minLength": 1, "maxLength": 64 }, "reason": { "type": "integer", "minimum": 0, "maximum": 99 }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "zipCodes": { "type": "array", "minItems": 1, "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" } } } } } } }, "sources": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["source"], "properties": { "source": { "$ref": "#/$defs/PlanSource" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "fingerprints": { "type": "array", "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "type": "integer", "minimum": 0, "maximum": 4294967295 } } } } } } } } };
-function validate1422(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1423(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -8584,20 +8639,20 @@ function validate1422(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1423.errors = vErrors;
+  return errors === 0;
+}
+function validate1422(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1423(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1423.errors : append(vErrors, validate1423.errors);
+    errors = vErrors.length;
+  }
   validate1422.errors = vErrors;
   return errors === 0;
 }
-function validate1421(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1422(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1422.errors : append(vErrors, validate1422.errors);
-    errors = vErrors.length;
-  }
-  validate1421.errors = vErrors;
-  return errors === 0;
-}
-var checkMarketPositions = validate1425;
+var checkMarketPositions = validate1426;
 var schema311 = { "type": "object", "additionalProperties": false, "required": ["state", "planYear", "market", "age", "ratingAreas", "assumptions", "items"], "properties": { "state": { "type": "string" }, "planYear": { "type": "integer", "format": "int32" }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "quarter": { "type": "integer", "format": "int32" }, "age": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "ratingAreas": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["ratingArea", "counties", "benchmarks"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "benchmarks": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["counties"], "properties": { "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "premium": { "$ref": "#/$defs/Dollars" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "objectId": { "type": "string" } } } } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "items": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "positions"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "variant": { "type": "string" }, "positions": { "type": "array", "items": { "$ref": "#/$defs/AreaPosition" } } } } } } };
 var schema315 = { "type": "string", "enum": ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] };
 var schema318 = { "type": "object", "additionalProperties": false, "required": ["ratingArea", "countyCount", "isWholeArea"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "countyCount": { "type": "integer", "format": "int32" }, "isWholeArea": { "type": "boolean" }, "premium": { "$ref": "#/$defs/Dollars" }, "noPremium": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] }, "rank": { "type": "integer", "format": "int32" }, "rankedCount": { "type": "integer", "format": "int32" }, "unpricedCount": { "type": "integer", "format": "int32" }, "aboveLowest": { "$ref": "#/$defs/Dollars" }, "aboveBenchmark": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "type": "number" }, "max": { "type": "number" } } }, "noBenchmark": { "$ref": "#/$defs/NoBenchmarkReason" }, "previous": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "change": { "type": "number" }, "changePercent": { "type": "number" } } } } } };
@@ -8803,7 +8858,7 @@ function validate175(data, { instancePath = "", parentData, parentDataProperty, 
   validate175.errors = vErrors;
   return errors === 0;
 }
-function validate1426(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1427(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9108,22 +9163,22 @@ function validate1426(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1427.errors = vErrors;
+  return errors === 0;
+}
+function validate1426(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1427(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1427.errors : append(vErrors, validate1427.errors);
+    errors = vErrors.length;
+  }
   validate1426.errors = vErrors;
   return errors === 0;
 }
-function validate1425(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1426(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1426.errors : append(vErrors, validate1426.errors);
-    errors = vErrors.length;
-  }
-  validate1425.errors = vErrors;
-  return errors === 0;
-}
-var checkMergePatch = validate1431;
+var checkMergePatch = validate1432;
 var schema210 = { "type": "object", "additionalProperties": true, "properties": { "planType": { "type": ["string", "null"] }, "creationDate": { "type": ["string", "null"] }, "planName": { "type": ["string", "null"] }, "issuer": { "type": ["string", "null"] }, "planYear": { "type": ["integer", "null"] }, "validFrom": { "type": ["string", "null"] }, "validTo": { "type": ["string", "null"] }, "state": { "type": ["string", "null"] }, "market": { "type": ["string", "null"] }, "metalLevel": { "type": ["string", "null"] }, "documents": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "attributes": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "premiums": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "ehbShare": { "type": ["number", "null"] }, "offeredTo": { "type": ["string", "null"] }, "birthCost": { "type": ["number", "null"] }, "diabetesCost": { "type": ["number", "null"] }, "fractureCost": { "type": ["number", "null"] }, "planCostShares": { "type": ["object", "null"], "additionalProperties": true }, "linkedPlanServices": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "benefits": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } } } };
-function validate1431(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1432(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9389,21 +9444,21 @@ function validate1431(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1431.errors = vErrors;
+  validate1432.errors = vErrors;
   return errors === 0;
 }
-var checkMetrics = validate1432;
-function validate1432(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMetrics = validate1433;
+function validate1433(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1432.errors = vErrors;
+  validate1433.errors = vErrors;
   return errors === 0;
 }
-var checkMonthlyPrice = validate1433;
-function validate1433(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMonthlyPrice = validate1434;
+function validate1434(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -9416,21 +9471,21 @@ function validate1433(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate1433.errors = vErrors;
+  validate1434.errors = vErrors;
   return errors === 0;
 }
-var checkNextLink = validate1351;
-function validate1351(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkNextLink = validate1352;
+function validate1352(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1351.errors = vErrors;
+  validate1352.errors = vErrors;
   return errors === 0;
 }
-var checkObjectId = validate1434;
-function validate1434(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkObjectId = validate1435;
+function validate1435(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -9446,11 +9501,11 @@ function validate1434(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1434.errors = vErrors;
+  validate1435.errors = vErrors;
   return errors === 0;
 }
-var checkOrg = validate1435;
-function validate1435(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkOrg = validate1436;
+function validate1436(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -9466,14 +9521,14 @@ function validate1435(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1435.errors = vErrors;
+  validate1436.errors = vErrors;
   return errors === 0;
 }
-var checkPipeline = validate1436;
+var checkPipeline = validate1437;
 var schema741 = { "type": "object", "additionalProperties": false, "required": ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "store": { "type": "object", "additionalProperties": false, "properties": { "id": { "type": "string" }, "refusal": { "type": "string" } } }, "generation": { "type": "string" }, "elasticsearch": { "type": "object", "additionalProperties": false, "required": ["nodes"], "properties": { "nodes": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["address", "isUp"], "properties": { "address": { "type": "string" }, "name": { "type": "string" }, "isUp": { "type": "boolean" }, "reason": { "type": "string" } } } }, "health": { "type": "string", "enum": ["green", "yellow", "red"] } } }, "search": { "$ref": "#/$defs/Backlog" }, "history": { "$ref": "#/$defs/Backlog" }, "stream": { "type": "object", "additionalProperties": false, "required": ["entries", "bytes", "limitBytes"], "properties": { "entries": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "oldestAt": { "type": "string", "format": "date-time" }, "newestAt": { "type": "string", "format": "date-time" } } }, "memory": { "type": "object", "additionalProperties": false, "required": ["usedBytes", "warnings"], "properties": { "usedBytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "durability": { "type": "object", "additionalProperties": false, "required": ["evictionPolicy", "appendOnly", "warnings"], "properties": { "evictionPolicy": { "type": "string" }, "appendOnly": { "type": "boolean" }, "fsync": { "type": "string" }, "replicas": { "type": "object", "additionalProperties": false, "required": ["required", "known"], "properties": { "required": { "type": "integer", "minimum": 0 }, "known": { "type": "integer", "minimum": 0 } } }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "clock": { "type": "object", "additionalProperties": false, "required": ["offsetSeconds", "warnings"], "properties": { "offsetSeconds": { "type": "number" }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "settings": { "type": "object", "additionalProperties": false, "required": ["warnings"], "properties": { "warnings": { "type": "array", "items": { "type": "string" } } } }, "rebuild": { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "plans", "rejected"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejected": { "type": "integer", "minimum": 0 } } }, "relay": { "type": "object", "additionalProperties": false, "properties": { "waiting": { "type": "integer", "minimum": 0 }, "oldestAt": { "type": "string", "format": "date-time" }, "oldestAgeSeconds": { "type": "number", "minimum": 0 } } }, "broker": { "type": "object", "additionalProperties": false, "required": ["observedAt", "queues", "deadLetters"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "queues": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "messages"], "properties": { "name": { "type": "string" }, "messages": { "type": "integer", "minimum": 0 } } } }, "deadLetters": { "type": "integer", "minimum": 0 } } }, "deadLetters": { "type": "object", "additionalProperties": false, "required": ["stored", "bytes", "redriving"], "properties": { "stored": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "redriving": { "type": "integer", "minimum": 0 } } }, "pauses": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["process", "part", "reason", "since", "seenAt"], "properties": { "process": { "type": "string" }, "part": { "type": "string" }, "reason": { "type": "string" }, "since": { "type": "string", "format": "date-time" }, "seenAt": { "type": "string", "format": "date-time" } } } }, "historyLost": { "type": "object", "additionalProperties": false, "required": ["foundAt", "before"], "properties": { "foundAt": { "type": "string", "format": "date-time" }, "before": { "type": "string", "format": "date-time" } } }, "drift": { "type": "object", "additionalProperties": false, "required": ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "buckets": { "type": "integer", "minimum": 0 }, "plans": { "type": "integer", "minimum": 0 }, "documents": { "type": "integer", "minimum": 0 }, "behind": { "type": "integer", "minimum": 0 }, "repairs": { "type": "integer", "minimum": 0 } } } } };
 var schema745 = { "type": "string", "enum": ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
 var pattern190 = new RegExp("^[0-9]{1,16}$", "u");
-function validate1437(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1438(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10507,20 +10562,20 @@ function validate1437(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1438.errors = vErrors;
+  return errors === 0;
+}
+function validate1437(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1438(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1438.errors : append(vErrors, validate1438.errors);
+    errors = vErrors.length;
+  }
   validate1437.errors = vErrors;
   return errors === 0;
 }
-function validate1436(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1437(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1437.errors : append(vErrors, validate1437.errors);
-    errors = vErrors.length;
-  }
-  validate1436.errors = vErrors;
-  return errors === 0;
-}
-var checkPlaces = validate1439;
+var checkPlaces = validate1440;
 function validate314(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -10633,7 +10688,7 @@ function validate314(data, { instancePath = "", parentData, parentDataProperty, 
   validate314.errors = vErrors;
   return errors === 0;
 }
-function validate1440(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1441(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10697,21 +10752,21 @@ function validate1440(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1441.errors = vErrors;
+  return errors === 0;
+}
+function validate1440(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1441(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1441.errors : append(vErrors, validate1441.errors);
+    errors = vErrors.length;
+  }
   validate1440.errors = vErrors;
   return errors === 0;
 }
-function validate1439(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1440(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1440.errors : append(vErrors, validate1440.errors);
-    errors = vErrors.length;
-  }
-  validate1439.errors = vErrors;
-  return errors === 0;
-}
-var checkPlan = validate1443;
-function validate1444(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlan = validate1444;
+function validate1445(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11255,31 +11310,31 @@ function validate1444(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1445.errors = vErrors;
+  return errors === 0;
+}
+function validate1444(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1445(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1445.errors : append(vErrors, validate1445.errors);
+    errors = vErrors.length;
+  }
   validate1444.errors = vErrors;
   return errors === 0;
 }
-function validate1443(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1444(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1444.errors : append(vErrors, validate1444.errors);
-    errors = vErrors.length;
-  }
-  validate1443.errors = vErrors;
-  return errors === 0;
-}
-var checkPlanMerge = validate1450;
-function validate1450(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanMerge = validate1451;
+function validate1451(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {} else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1450.errors = vErrors;
+  validate1451.errors = vErrors;
   return errors === 0;
 }
-var checkPlanObject = validate1451;
-function validate1452(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanObject = validate1452;
+function validate1453(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -11351,20 +11406,20 @@ function validate1452(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
   }
+  validate1453.errors = vErrors;
+  return errors === 0;
+}
+function validate1452(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1453(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1453.errors : append(vErrors, validate1453.errors);
+    errors = vErrors.length;
+  }
   validate1452.errors = vErrors;
   return errors === 0;
 }
-function validate1451(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1452(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1452.errors : append(vErrors, validate1452.errors);
-    errors = vErrors.length;
-  }
-  validate1451.errors = vErrors;
-  return errors === 0;
-}
-var checkPlanPage = validate1459;
+var checkPlanPage = validate1460;
 var schema611 = { "type": "object", "additionalProperties": false, "required": ["objectId", "_org", "planType", "creationDate", "revision", "etag"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "planType": { "type": "string" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "state": { "type": "string" }, "metalLevel": { "type": "string" }, "deductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "serviceCopay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "premium": { "$ref": "#/$defs/Amount" }, "yearWithoutCare": { "$ref": "#/$defs/Amount" }, "yearWithDiabetes": { "$ref": "#/$defs/Amount" }, "yearAtMost": { "$ref": "#/$defs/Amount" }, "plan": { "$ref": "#/$defs/Plan" }, "highlights": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string" } } } } };
 function validate305(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -11699,7 +11754,7 @@ function validate305(data, { instancePath = "", parentData, parentDataProperty, 
   validate305.errors = vErrors;
   return errors === 0;
 }
-function validate1460(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1461(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -12271,20 +12326,20 @@ function validate1460(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1461.errors = vErrors;
+  return errors === 0;
+}
+function validate1460(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1461(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1461.errors : append(vErrors, validate1461.errors);
+    errors = vErrors.length;
+  }
   validate1460.errors = vErrors;
   return errors === 0;
 }
-function validate1459(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1460(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1460.errors : append(vErrors, validate1460.errors);
-    errors = vErrors.length;
-  }
-  validate1459.errors = vErrors;
-  return errors === 0;
-}
-var checkPlanRevisionPage = validate1463;
+var checkPlanRevisionPage = validate1464;
 var schema670 = { "type": "string", "enum": ["create", "replace", "patch", "delete", "repair"] };
 function validate340(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -12384,7 +12439,7 @@ function validate340(data, { instancePath = "", parentData, parentDataProperty, 
   validate340.errors = vErrors;
   return errors === 0;
 }
-function validate1464(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1465(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -12448,21 +12503,21 @@ function validate1464(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1465.errors = vErrors;
+  return errors === 0;
+}
+function validate1464(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1465(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1465.errors : append(vErrors, validate1465.errors);
+    errors = vErrors.length;
+  }
   validate1464.errors = vErrors;
   return errors === 0;
 }
-function validate1463(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1464(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1464.errors : append(vErrors, validate1464.errors);
-    errors = vErrors.length;
-  }
-  validate1463.errors = vErrors;
-  return errors === 0;
-}
-var checkPosition = validate1467;
-function validate1467(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPosition = validate1468;
+function validate1468(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -12472,11 +12527,11 @@ function validate1467(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1467.errors = vErrors;
+  validate1468.errors = vErrors;
   return errors === 0;
 }
-var checkPrefer = validate1352;
-function validate1352(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPrefer = validate1353;
+function validate1353(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -12486,10 +12541,10 @@ function validate1352(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1352.errors = vErrors;
+  validate1353.errors = vErrors;
   return errors === 0;
 }
-var checkProblem = validate1468;
+var checkProblem = validate1469;
 var formats0 = require_formats().fullFormats.uri;
 function validate121(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -12538,7 +12593,7 @@ function validate121(data, { instancePath = "", parentData, parentDataProperty, 
   validate121.errors = vErrors;
   return errors === 0;
 }
-function validate1469(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1470(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -12678,20 +12733,20 @@ function validate1469(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1470.errors = vErrors;
+  return errors === 0;
+}
+function validate1469(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1470(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1470.errors : append(vErrors, validate1470.errors);
+    errors = vErrors.length;
+  }
   validate1469.errors = vErrors;
   return errors === 0;
 }
-function validate1468(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1469(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1469.errors : append(vErrors, validate1469.errors);
-    errors = vErrors.length;
-  }
-  validate1468.errors = vErrors;
-  return errors === 0;
-}
-var checkQuote = validate1472;
+var checkQuote = validate1473;
 var schema402 = { "type": "object", "additionalProperties": false, "required": ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "months": { "type": "integer", "format": "int32", "minimum": 1, "maximum": 12 }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "state": { "type": "string" }, "needsZipCode": { "type": "boolean" }, "source": { "$ref": "#/$defs/PlanSource" }, "subsidy": { "$ref": "#/$defs/Subsidy" }, "people": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["program", "isQuoted"], "properties": { "program": { "$ref": "#/$defs/Program" }, "isQuoted": { "type": "boolean" }, "hasAffordableOffer": { "type": "boolean" } } } }, "familyTier": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/QuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "picks": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["lowest", "item"], "properties": { "lowest": { "type": "array", "items": { "type": "string", "enum": ["yearlyCost", "netPremium", "worstCase", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "isReducedSilver": { "type": "boolean" }, "item": { "$ref": "#/$defs/QuoteItem" } } } } }, "byIncome": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/PlanByIncome" } } }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "facets": { "type": "object", "additionalProperties": false, "required": ["metalLevel", "planType", "issuer", "features"], "properties": { "metalLevel": { "$ref": "#/$defs/FacetValues" }, "planType": { "$ref": "#/$defs/FacetValues" }, "issuer": { "$ref": "#/$defs/FacetValues" }, "features": { "$ref": "#/$defs/FacetValues" } } }, "careYears": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "label", "care"], "properties": { "name": { "type": "string" }, "label": { "type": "string" }, "care": { "type": "array", "items": { "$ref": "#/$defs/Care" } } } } }, "defaultPrices": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["service", "name", "price"], "properties": { "service": { "type": "string" }, "name": { "type": "string" }, "price": { "$ref": "#/$defs/Dollars" } } } }, "renewal": { "$ref": "#/$defs/Renewal" }, "previousPlans": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "variantNames": { "type": "array", "items": { "type": "string" } }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
 var schema339 = { "type": "string", "enum": ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
 var schema404 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], "properties": { "status": { "$ref": "#/$defs/SubsidyStatus" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "detail": { "type": "string" }, "credit": { "$ref": "#/$defs/Dollars" }, "benchmark": { "$ref": "#/$defs/Dollars" }, "benchmarkPlan": { "type": "string" }, "silverPlanCount": { "type": "integer", "format": "int32" }, "issuerCount": { "type": "integer", "format": "int32" }, "povertyLine": { "$ref": "#/$defs/Dollars" }, "povertyPercent": { "type": "integer", "format": "int32" }, "incomeFloor": { "$ref": "#/$defs/Dollars" }, "isCoverageGap": { "$ref": "#/$defs/IsCoverageGap" }, "incomeLimit": { "$ref": "#/$defs/Dollars" }, "applicablePercentage": { "type": "number" }, "yearlyContribution": { "$ref": "#/$defs/Dollars" }, "monthlyContribution": { "$ref": "#/$defs/Dollars" }, "silverVariant": { "type": "string" }, "silverVariantLabel": { "type": "string" }, "steps": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["code", "text", "source"], "properties": { "code": { "type": "string" }, "text": { "type": "string" }, "values": { "$ref": "#/$defs/TextValues" }, "source": { "type": "string" } } } } } };
@@ -14378,7 +14433,7 @@ function validate239(data, { instancePath = "", parentData, parentDataProperty, 
   validate239.errors = vErrors;
   return errors === 0;
 }
-function validate1473(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1474(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -15286,20 +15341,20 @@ function validate1473(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1474.errors = vErrors;
+  return errors === 0;
+}
+function validate1473(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1474(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1474.errors : append(vErrors, validate1474.errors);
+    errors = vErrors.length;
+  }
   validate1473.errors = vErrors;
   return errors === 0;
 }
-function validate1472(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1473(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1473.errors : append(vErrors, validate1473.errors);
-    errors = vErrors.length;
-  }
-  validate1472.errors = vErrors;
-  return errors === 0;
-}
-var checkQuoteRequest = validate1483;
+var checkQuoteRequest = validate1484;
 var schema332 = { "type": "object", "additionalProperties": false, "required": ["people"], "properties": { "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "org": { "$ref": "#/$defs/Org" }, "income": { "type": "number", "minimum": 0, "maximum": 1e8 }, "monthlyIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "jobOffer": { "type": "object", "additionalProperties": false, "required": ["employee"], "properties": { "employee": { "type": "integer", "minimum": 0, "maximum": 19 }, "employeePremium": { "$ref": "#/$defs/MonthlyPrice" }, "familyPremium": { "$ref": "#/$defs/MonthlyPrice" } } }, "householdSize": { "type": "integer", "minimum": 1, "maximum": 50 }, "people": { "type": "array", "minItems": 1, "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/QuotePerson" } } }, "benchmark": { "$ref": "#/$defs/MonthlyPrice" }, "credit": { "$ref": "#/$defs/MonthlyPrice" }, "currentPlan": { "$ref": "#/$defs/ObjectId" }, "previousIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "hasCatastrophicExemption": { "type": "boolean" }, "coverage": { "type": "string", "enum": ["medical", "dental"] }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "sort": { "type": "string", "enum": ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit", "expectedYearlyCost"] }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 200 }, "include": { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["facets", "careYears", "previousPlans", "picks", "expectedCost", "byIncome"] } } } } };
 var schema338 = { "type": "object", "additionalProperties": false, "required": ["age"], "properties": { "age": { "type": "integer", "minimum": 0, "maximum": 120 }, "needsCoverage": { "type": "boolean" }, "hasOtherPlan": { "type": "boolean" }, "isCreditEligible": { "type": "boolean" }, "wasCreditEligible": { "type": "boolean" }, "isPregnant": { "type": "boolean" }, "usesTobacco": { "type": "boolean" }, "isTribalMember": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] }, "program": { "$ref": "#/$defs/Program" }, "pastUse": { "type": "string", "enum": ["low", "medium", "high"] }, "careYear": { "$ref": "#/$defs/CareYearName" }, "care": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "$ref": "#/$defs/Care" } } }, "drugs": { "type": "array", "maxItems": 30, "if": { "minItems": 31 }, "else": { "items": { "$ref": "#/$defs/Prescription" } } } } };
 var schema340 = { "type": "string", "enum": ["low", "medium", "high", "diabetes", "birth"] };
@@ -15555,7 +15610,7 @@ function validate184(data, { instancePath = "", parentData, parentDataProperty, 
   validate184.errors = vErrors;
   return errors === 0;
 }
-function validate1484(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1485(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16012,22 +16067,22 @@ function validate1484(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1485.errors = vErrors;
+  return errors === 0;
+}
+function validate1484(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1485(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1485.errors : append(vErrors, validate1485.errors);
+    errors = vErrors.length;
+  }
   validate1484.errors = vErrors;
   return errors === 0;
 }
-function validate1483(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1484(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1484.errors : append(vErrors, validate1484.errors);
-    errors = vErrors.length;
-  }
-  validate1483.errors = vErrors;
-  return errors === 0;
-}
-var checkRebuild = validate1488;
+var checkRebuild = validate1489;
 var schema754 = { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "generation": { "type": "string" }, "mapping": { "type": "string" }, "startedBy": { "$ref": "#/$defs/Actor" }, "requestedAt": { "type": "string", "format": "date-time" }, "beganAt": { "type": "string", "format": "date-time" }, "endedAt": { "type": "string", "format": "date-time" }, "outcome": { "type": "string", "enum": ["finished", "failed", "abandoned"] }, "reason": { "type": "string" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejections": { "type": "object", "additionalProperties": false, "required": ["count", "isComplete", "items"], "properties": { "count": { "type": "integer", "minimum": 0 }, "isComplete": { "type": "boolean" }, "items": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "reason"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "reason": { "type": "string" } } } } } } } } };
-function validate1489(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1490(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16309,21 +16364,21 @@ function validate1489(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1490.errors = vErrors;
+  return errors === 0;
+}
+function validate1489(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1490(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1490.errors : append(vErrors, validate1490.errors);
+    errors = vErrors.length;
+  }
   validate1489.errors = vErrors;
   return errors === 0;
 }
-function validate1488(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1489(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1489.errors : append(vErrors, validate1489.errors);
-    errors = vErrors.length;
-  }
-  validate1488.errors = vErrors;
-  return errors === 0;
-}
-var checkRebuildId = validate1491;
-function validate1491(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRebuildId = validate1492;
+function validate1492(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -16333,11 +16388,11 @@ function validate1491(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1491.errors = vErrors;
+  validate1492.errors = vErrors;
   return errors === 0;
 }
-var checkRedriveCount = validate1492;
-function validate1492(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRedriveCount = validate1493;
+function validate1493(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16363,11 +16418,11 @@ function validate1492(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate1492.errors = vErrors;
+  validate1493.errors = vErrors;
   return errors === 0;
 }
-var checkRetryAfter = validate1353;
-function validate1353(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRetryAfter = validate1354;
+function validate1354(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -16378,11 +16433,11 @@ function validate1353(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1353.errors = vErrors;
+  validate1354.errors = vErrors;
   return errors === 0;
 }
-var checkRevision = validate1493;
-function validate1494(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevision = validate1494;
+function validate1495(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16508,21 +16563,21 @@ function validate1494(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1495.errors = vErrors;
+  return errors === 0;
+}
+function validate1494(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1495(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1495.errors : append(vErrors, validate1495.errors);
+    errors = vErrors.length;
+  }
   validate1494.errors = vErrors;
   return errors === 0;
 }
-function validate1493(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1494(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1494.errors : append(vErrors, validate1494.errors);
-    errors = vErrors.length;
-  }
-  validate1493.errors = vErrors;
-  return errors === 0;
-}
-var checkRevisionNumber = validate1498;
-function validate1498(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionNumber = validate1499;
+function validate1499(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -16536,11 +16591,11 @@ function validate1498(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1498.errors = vErrors;
+  validate1499.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionOperation = validate1499;
-function validate1499(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionOperation = validate1500;
+function validate1500(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -16549,10 +16604,10 @@ function validate1499(data, { instancePath = "", parentData, parentDataProperty,
   if (!(data === "create" || data === "replace" || data === "patch" || data === "delete" || data === "repair")) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema670.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1499.errors = vErrors;
+  validate1500.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionPage = validate1500;
+var checkRevisionPage = validate1501;
 function validate329(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -16632,7 +16687,7 @@ function validate329(data, { instancePath = "", parentData, parentDataProperty, 
   validate329.errors = vErrors;
   return errors === 0;
 }
-function validate1501(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1502(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16696,20 +16751,20 @@ function validate1501(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1502.errors = vErrors;
+  return errors === 0;
+}
+function validate1501(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1502(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1502.errors : append(vErrors, validate1502.errors);
+    errors = vErrors.length;
+  }
   validate1501.errors = vErrors;
   return errors === 0;
 }
-function validate1500(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1501(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1501.errors : append(vErrors, validate1501.errors);
-    errors = vErrors.length;
-  }
-  validate1500.errors = vErrors;
-  return errors === 0;
-}
-var checkSearchRequest = validate1504;
+var checkSearchRequest = validate1505;
 var schema815 = { "type": "object", "additionalProperties": false, "properties": { "query": { "$ref": "#/$defs/SearchQuery" }, "size": { "type": "integer", "minimum": 0, "maximum": 100 }, "from": { "type": "integer", "minimum": 0, "maximum": 9900 }, "sort": { "$ref": "#/$defs/SearchSort" }, "aggs": { "$ref": "#/$defs/SearchAggregations" }, "highlight": { "$ref": "#/$defs/SearchHighlight" }, "_source": { "$ref": "#/$defs/SearchSource" }, "track_total_hits": { "anyOf": [{ "title": "a boolean", "type": "boolean" }, { "title": "an integer from 1 to 100000", "type": "integer", "minimum": 1, "maximum": 1e5 }] }, "paged": { "type": "boolean" }, "cursor": { "type": "string", "minLength": 1, "maxLength": 32768 } } };
 var schema816 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "match": { "$ref": "#/$defs/MatchClause" }, "match_phrase": { "$ref": "#/$defs/MatchPhraseClause" }, "multi_match": { "$ref": "#/$defs/MultiMatchClause" }, "term": { "$ref": "#/$defs/TermClause" }, "terms": { "$ref": "#/$defs/TermsClause" }, "range": { "$ref": "#/$defs/RangeClause" }, "exists": { "$ref": "#/$defs/ExistsClause" }, "prefix": { "$ref": "#/$defs/PrefixClause" }, "wildcard": { "$ref": "#/$defs/WildcardClause" }, "fuzzy": { "$ref": "#/$defs/FuzzyClause" }, "ids": { "$ref": "#/$defs/IdsClause" }, "bool": { "$ref": "#/$defs/BoolClause" }, "has_child": { "$ref": "#/$defs/HasChildClause" }, "has_parent": { "$ref": "#/$defs/HasParentClause" }, "parent_id": { "$ref": "#/$defs/ParentIdClause" }, "match_all": { "$ref": "#/$defs/MatchAllClause" } } };
 var schema817 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "anyOf": [{ "title": "a string", "$ref": "#/$defs/MatchWords" }, { "title": "a number", "$ref": "#/$defs/MatchNumber" }, { "title": "a boolean", "$ref": "#/$defs/MatchFlag" }] } }, "properties": { "_id": { "$ref": "#/$defs/MatchWhole" }, "planId": { "$ref": "#/$defs/MatchWhole" }, "attributes": { "$ref": "#/$defs/MatchWhole" }, "_org": { "$ref": "#/$defs/MatchWhole" }, "objectId": { "$ref": "#/$defs/MatchWhole" }, "objectType": { "$ref": "#/$defs/MatchWhole" }, "planType": { "$ref": "#/$defs/MatchWhole" }, "creationDate": { "$ref": "#/$defs/MatchDate" }, "planName": { "$ref": "#/$defs/MatchWords" }, "planName.keyword": { "$ref": "#/$defs/MatchWhole" }, "issuer": { "$ref": "#/$defs/MatchWhole" }, "planYear": { "$ref": "#/$defs/MatchNumber" }, "validFrom": { "$ref": "#/$defs/MatchDate" }, "validTo": { "$ref": "#/$defs/MatchDate" }, "state": { "$ref": "#/$defs/MatchWhole" }, "market": { "$ref": "#/$defs/MatchWhole" }, "metalLevel": { "$ref": "#/$defs/MatchWhole" }, "birthCost": { "$ref": "#/$defs/MatchNumber" }, "diabetesCost": { "$ref": "#/$defs/MatchNumber" }, "fractureCost": { "$ref": "#/$defs/MatchNumber" }, "deductible": { "$ref": "#/$defs/MatchNumber" }, "copay": { "$ref": "#/$defs/MatchNumber" }, "familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "name": { "$ref": "#/$defs/MatchWords" }, "name.keyword": { "$ref": "#/$defs/MatchWhole" }, "code": { "$ref": "#/$defs/MatchWhole" }, "covered": { "$ref": "#/$defs/MatchFlag" }, "coinsurance": { "$ref": "#/$defs/MatchNumber" }, "deductibleApplies": { "$ref": "#/$defs/MatchWhole" } } };
@@ -23687,7 +23742,7 @@ function validate734(data, { instancePath = "", parentData, parentDataProperty, 
   validate734.errors = vErrors;
   return errors === 0;
 }
-function validate1505(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1506(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -23829,20 +23884,20 @@ function validate1505(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1506.errors = vErrors;
+  return errors === 0;
+}
+function validate1505(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1506(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1506.errors : append(vErrors, validate1506.errors);
+    errors = vErrors.length;
+  }
   validate1505.errors = vErrors;
   return errors === 0;
 }
-function validate1504(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1505(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1505.errors : append(vErrors, validate1505.errors);
-    errors = vErrors.length;
-  }
-  validate1504.errors = vErrors;
-  return errors === 0;
-}
-var checkSearchResult = validate1512;
+var checkSearchResult = validate1513;
 var schema1262 = { "type": "object", "additionalProperties": false, "required": ["value", "relation"], "properties": { "value": { "type": "integer", "minimum": 0 }, "relation": { "type": "string", "enum": ["eq", "gte"] } } };
 var schema1263 = { "type": "object", "additionalProperties": false, "required": ["objectId", "relation", "planId", "revision", "etag", "score"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "relation": { "$ref": "#/$defs/Relation" }, "planId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "parentId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "score": { "type": ["number", "null"] }, "sort": { "type": "array", "items": { "type": ["string", "number", "boolean", "null"] } }, "source": { "type": "object", "additionalProperties": true }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "innerHits": { "type": "object", "additionalProperties": { "$ref": "#/$defs/SearchInnerResult" } } } };
 var wrapper5 = { validate: validate1257 };
@@ -24421,7 +24476,7 @@ function validate1261(data, { instancePath = "", parentData, parentDataProperty,
   validate1261.errors = vErrors;
   return errors === 0;
 }
-function validate1513(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1514(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -24564,21 +24619,21 @@ function validate1513(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1514.errors = vErrors;
+  return errors === 0;
+}
+function validate1513(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1514(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1514.errors : append(vErrors, validate1514.errors);
+    errors = vErrors.length;
+  }
   validate1513.errors = vErrors;
   return errors === 0;
 }
-function validate1512(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1513(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1513.errors : append(vErrors, validate1513.errors);
-    errors = vErrors.length;
-  }
-  validate1512.errors = vErrors;
-  return errors === 0;
-}
-var checkState = validate1517;
-function validate1517(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkState = validate1518;
+function validate1518(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -24591,12 +24646,12 @@ function validate1517(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1517.errors = vErrors;
+  validate1518.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryInclude = validate1354;
-var schema1405 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
-function validate1354(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryInclude = validate1355;
+var schema1407 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
+function validate1355(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -24626,7 +24681,7 @@ function validate1354(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "meant")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1405.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1407.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -24643,11 +24698,11 @@ function validate1354(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate1354.errors = vErrors;
+  validate1355.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryLimit = validate1355;
-function validate1355(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryLimit = validate1356;
+function validate1356(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -24661,11 +24716,11 @@ function validate1355(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate1355.errors = vErrors;
+  validate1356.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestions = validate1518;
-function validate1519(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestions = validate1519;
+function validate1520(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -24880,20 +24935,20 @@ function validate1519(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1520.errors = vErrors;
+  return errors === 0;
+}
+function validate1519(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1520(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1520.errors : append(vErrors, validate1520.errors);
+    errors = vErrors.length;
+  }
   validate1519.errors = vErrors;
   return errors === 0;
 }
-function validate1518(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1519(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1519.errors : append(vErrors, validate1519.errors);
-    errors = vErrors.length;
-  }
-  validate1518.errors = vErrors;
-  return errors === 0;
-}
-var checkTransaction = validate1521;
+var checkTransaction = validate1522;
 var schema221 = { "type": "object", "additionalProperties": false, "required": ["action", "objectId", "revision"], "properties": { "action": { "type": "string", "enum": ["put", "delete", "undo"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "type": "integer", "minimum": 0, "maximum": 9007199254740991 }, "plan": { "$ref": "#/$defs/Plan" } } };
 function validate99(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -24964,7 +25019,7 @@ function validate99(data, { instancePath = "", parentData, parentDataProperty, r
   validate99.errors = vErrors;
   return errors === 0;
 }
-function validate1522(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1523(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -25031,20 +25086,20 @@ function validate1522(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1523.errors = vErrors;
+  return errors === 0;
+}
+function validate1522(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1523(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1523.errors : append(vErrors, validate1523.errors);
+    errors = vErrors.length;
+  }
   validate1522.errors = vErrors;
   return errors === 0;
 }
-function validate1521(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1522(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1522.errors : append(vErrors, validate1522.errors);
-    errors = vErrors.length;
-  }
-  validate1521.errors = vErrors;
-  return errors === 0;
-}
-var checkTransactionResult = validate1525;
+var checkTransactionResult = validate1526;
 var schema229 = { "type": "object", "additionalProperties": false, "required": ["objectId", "outcome", "revision"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "outcome": { "type": "string", "enum": ["created", "replaced", "deleted", "unchanged"] }, "revision": { "type": "integer", "minimum": 0 } } };
 function validate109(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -25106,7 +25161,7 @@ function validate109(data, { instancePath = "", parentData, parentDataProperty, 
   validate109.errors = vErrors;
   return errors === 0;
 }
-function validate1526(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate1527(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -25178,21 +25233,21 @@ function validate1526(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate1527.errors = vErrors;
+  return errors === 0;
+}
+function validate1526(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate1527(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate1527.errors : append(vErrors, validate1527.errors);
+    errors = vErrors.length;
+  }
   validate1526.errors = vErrors;
   return errors === 0;
 }
-function validate1525(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate1526(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate1526.errors : append(vErrors, validate1526.errors);
-    errors = vErrors.length;
-  }
-  validate1525.errors = vErrors;
-  return errors === 0;
-}
-var checkWords = validate1529;
-function validate1529(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkWords = validate1530;
+function validate1530(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -25208,11 +25263,11 @@ function validate1529(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate1529.errors = vErrors;
+  validate1530.errors = vErrors;
   return errors === 0;
 }
-var checkWorkQueue = validate1530;
-function validate1530(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkWorkQueue = validate1531;
+function validate1531(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -25221,7 +25276,7 @@ function validate1530(data, { instancePath = "", parentData, parentDataProperty,
   if (!(data === "search" || data === "history")) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema766.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate1530.errors = vErrors;
+  validate1531.errors = vErrors;
   return errors === 0;
 }
 var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", "^[A-Za-z0-9._:~-]{1,128}$": "must be 1 to 128 letters, digits or . _ : ~ -", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{5}[A-Z]{2}[0-9]{7}$": "must be a HIOS plan ID of 14 characters", "^[1-9][0-9]*$": "must be an RxCUI, which is a number without leading zeros", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^(AUTO|auto|[012])$": "must be AUTO, 0, 1, or 2", "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": "must have the form attributes.NAME", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
@@ -25246,6 +25301,7 @@ var checkDrugLists2 = /* @__PURE__ */ listFaults(checkDrugLists, patternWords);
 var checkDrugNames2 = /* @__PURE__ */ listFaults(checkDrugNames, patternWords);
 var checkEntityTag2 = /* @__PURE__ */ listFaults(checkEntityTag, patternWords);
 var checkEntityTags2 = /* @__PURE__ */ listFaults(checkEntityTags, patternWords);
+var checkExportPlansQueryState2 = /* @__PURE__ */ listFaults(checkExportPlansQueryState, patternWords);
 var checkFindPlacesQueryLimit2 = /* @__PURE__ */ listFaults(checkFindPlacesQueryLimit, patternWords);
 var checkFindings2 = /* @__PURE__ */ listFaults(checkFindings, patternWords);
 var checkGetDrugNames200ContentEncoding2 = /* @__PURE__ */ listFaults(checkGetDrugNames200ContentEncoding, patternWords);
@@ -25344,6 +25400,7 @@ export {
   checkDrugNames2 as checkDrugNames,
   checkEntityTag2 as checkEntityTag,
   checkEntityTags2 as checkEntityTags,
+  checkExportPlansQueryState2 as checkExportPlansQueryState,
   checkFindPlacesQueryLimit2 as checkFindPlacesQueryLimit,
   checkFindings2 as checkFindings,
   checkGetDrugNames200ContentEncoding2 as checkGetDrugNames200ContentEncoding,

@@ -4,6 +4,7 @@ import { equal, type JsonObject } from '../../../json/value.ts';
 import { count } from '../../../lib/count.ts';
 import { groupBy } from '../../../lib/group-by.ts';
 import { toObjectId } from '../../../plan/id.ts';
+import { select } from '../../../plan/selection.ts';
 import { type BenefitDraft, makePlan, present } from '../../rules/document/make.ts';
 import { readYear } from '../../sheets/cells.ts';
 import type { Place, UnreadableCell } from '../../sheets/row.ts';
@@ -37,7 +38,7 @@ type OpenPlans = Map<string, readonly OpenPlan[]>;
 export async function* readPlans(
   file: CmsFile,
   files: CmsFiles,
-  { org, states }: ReadOptions,
+  { org, states, onMarkets }: ReadOptions,
 ): AsyncGenerator<Item> {
   const gaps = new Gaps();
   const { byId, isComplete } = yield* readAttributes(file, states);
@@ -47,6 +48,7 @@ export async function* readPlans(
   const plans = [...byId.values()].flat();
   yield* noteEstimates(file, plans);
   const convert = (plan: OpenPlan) => toStatedPlan(plan, org, files, premiums, networks);
+  onMarkets?.(select(plans.filter(({ state, planYear }) => state !== undefined && planYear !== undefined)));
   for (const listing of listPlans(plans, org, premiums, convert)) yield { ...listing, isComplete };
   byId.clear();
   premiums?.expect(plans.flatMap(({ rated }) => rated ?? []));

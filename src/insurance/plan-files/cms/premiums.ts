@@ -1,12 +1,13 @@
 /** Joins rates, service areas and rating areas into premiums, and reports whatever does not match. */
 
+import { findHiosState, type Selection, select } from '../../../plan/selection.ts';
 import type { Premium } from '../../../plan/types.ts';
 import { present } from '../../rules/document/make.ts';
 import type { PremiumFiles } from './choose-files.ts';
 import type { Gaps } from './gaps.ts';
 import type { IssuerIndex, Seller } from './issuer-index.ts';
 import { toPrices } from './prices.ts';
-import { type PlanRates, type RateGroup, readRates, toRateKey } from './rates.ts';
+import { fromRateKey, type PlanRates, type RateGroup, readRates, toRateKey } from './rates.ts';
 import { type AreasByPrefix, type RatingAreas, readRatingAreas } from './rating-areas.ts';
 import type { Reader, States } from './rows.ts';
 import { readServiceAreas, type ServiceArea } from './service-areas.ts';
@@ -66,6 +67,17 @@ export class CmsPremiums {
 
   hasRates({ standardId, planYear }: RatedPlan): boolean {
     return this.#rates.has(toRateKey(standardId, planYear));
+  }
+
+  /** Returns the states and years of the plans that the files may have premiums for. */
+  selectPlans(): Selection {
+    const { state, planYear } = select(
+      Array.from(this.#rates.keys(), fromRateKey).map(({ standardId, planYear }) => ({
+        state: findHiosState(standardId),
+        planYear,
+      })),
+    );
+    return { state: state && [...new Set([...state, ...this.#serviceAreas.states])], planYear };
   }
 
   /** Returns the counties of a plan's service area; undefined for the whole state, and if they are not all known. */

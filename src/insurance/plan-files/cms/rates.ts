@@ -77,6 +77,11 @@ export type PlanRates = Map<string, readonly RateGroup[]>;
 
 export const toRateKey = (standardId: string, planYear: number): string => `${standardId} in ${planYear}`;
 
+export function fromRateKey(key: string): { readonly standardId: string; readonly planYear: number } {
+  const at = key.lastIndexOf(' in ');
+  return { standardId: key.slice(0, at), planYear: Number(key.slice(at + ' in '.length)) };
+}
+
 const tierColumns: Readonly<Record<FamilyTier, string>> = {
   adult: 'IndividualRate',
   adultAndOneChild: 'PrimarySubscriberAndOneDependent',

@@ -8,7 +8,7 @@ async function read(market: ExchangeMarket, changes = {}, stored = undefined) {
   const tables = Object.entries({ ...makeExchangeTables(market), ...changes }).filter(([, text]) => text);
   const archive = zipSync(Object.fromEntries(tables.map(([name, text]) => [name, Buffer.from(text)])));
   const files = await openFiles([new File([archive], 'a.zip')]);
-  const items = await Array.fromAsync(files.read({ org: 'a', stored }));
+  const items = await Array.fromAsync(files.read({ org: 'a', listStored: stored && (() => stored) }));
   const plans = items.flatMap(({ plan }) => (plan ? mergeStated(plan).plan : []));
   return {
     plans,

@@ -13,16 +13,16 @@ import { stateRates } from './state-rates.ts';
  */
 export async function* readStoredPremiums(
   files: PremiumFiles,
-  { stored, states }: ReadOptions,
+  { listStored, states }: ReadOptions,
 ): AsyncGenerator<Item> {
-  if (stored === undefined)
+  if (listStored === undefined)
     throw new ExplainedError(
       'These files only have rates. Add the Plan Attributes file or, in a terminal, the option --replace.',
     );
   const gaps = new Gaps();
   const premiums = yield* CmsPremiums.read(files, states, gaps);
   const plans: StoredPlan[] = [];
-  for await (const plan of stored) plans.push(plan);
+  for await (const plan of listStored(premiums.selectPlans())) plans.push(plan);
   const place = { file: files.rates.table.file, row: 0 };
   // Sorts by ID. An export lists recently changed plans last, so a resumed import would otherwise run in another order.
   for (const plan of plans.sort((a, b) => (a.objectId < b.objectId ? -1 : 1))) {

@@ -1,0 +1,72 @@
+import { covers, type Selection } from '../../src/plan/selection.ts';
+import type { Api } from './api.ts';
+import { type ExportedPlan, readExport } from './read-export.ts';
+import { readManifest } from './read-manifest.ts';
+
+const allPlans: Selection = {};
+
+/** For each export, the API looks at all plans. Files that keep needing others are served faster by one whole export. */
+const maxPartialExports = 3;
+
+/** Downloads the plans of an API by state and year, each at most once. It leaves out those created after its first use. */
+export class PlanDownloads {
+  readonly #api: Api;
+  readonly #signal: AbortSignal;
+  readonly #take: (exported: ExportedPlan) => void;
+  readonly #exported: Selection[] = [];
+  /** The IDs of the plans that are not downloaded yet. */
+  #remaining: Promise<Set<string>> | undefined;
+  #queue: Promise<void> = Promise.resolve();
+  /** What will be needed, so that one export can bring all of it. */
+  expected: Selection | undefined;
+
+  constructor(api: Api, signal: AbortSignal, take: (exported: ExportedPlan) => void) {
+    this.#api = api;
+    this.#signal = signal;
+    this.#take = take;
+  }
+
+  /** Returns the IDs of the plans that are not downloaded yet. Throws a DeniedError if the token may not read plans. */
+  open(): Promise<Set<string>> {
+    this.#remaining ??= this.#listIds();
+    return this.#remaining;
+  }
+
+  /** Downloads at least the selected plans. */
+  load(selection: Selection): Promise<void> {
+    this.#queue = this.#queue.then(() => this.#export(selection));
+    return this.#queue;
+  }
+
+  /**
+   * Downloads a plan if it is stored.
+   *
+   * @param likely the selection that probably has it
+   */
+  async loadPlan(objectId: string, likely: Selection): Promise<void> {
+    const remaining = await this.open();
+    for (const selection of [likely, allPlans]) if (remaining.has(objectId)) await this.load(selection);
+  }
+
+  async #listIds(): Promise<Set<string>> {
+    const objectIds = await readManifest(this.#api, this.#signal);
+    if (objectIds !== undefined) return objectIds;
+    for await (const exported of readExport(this.#api, this.#signal, { hasRevisions: true }))
+      this.#take(exported);
+    return new Set();
+  }
+
+  async #export(needed: Selection): Promise<void> {
+    const remaining = await this.open();
+    if (remaining.size === 0 || this.#exported.some((each) => covers(each, needed))) return;
+    const selection = this.#widen(needed);
+    for await (const exported of readExport(this.#api, this.#signal, { hasRevisions: true, selection }))
+      if (remaining.delete(exported.plan.objectId)) this.#take(exported);
+    this.#exported.push(selection);
+  }
+
+  #widen(needed: Selection): Selection {
+    if (this.#exported.length >= maxPartialExports) return allPlans;
+    return this.expected !== undefined && covers(this.expected, needed) ? this.expected : needed;
+  }
+}

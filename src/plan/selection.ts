@@ -1,0 +1,38 @@
+/** Chooses plans by their state and year. */
+import { parseObjectId } from './id.ts';
+import type { Plan } from './types.ts';
+
+/** A missing list allows any value, and plans without one. */
+export interface Selection {
+  readonly state?: readonly string[] | undefined;
+  readonly planYear?: readonly number[] | undefined;
+}
+
+/** A state and year, of which either may be unknown. */
+export type Whereabouts = { readonly [Name in 'state' | 'planYear']?: Plan[Name] | undefined };
+
+/** Returns the smallest selection with the plans of all these states and years. */
+export const select = (all: readonly Whereabouts[]): Selection => ({
+  state: listDistinct(all.map(({ state }) => state)),
+  planYear: listDistinct(all.map(({ planYear }) => planYear)),
+});
+
+const listDistinct = <Value>(values: readonly (Value | undefined)[]): Value[] | undefined =>
+  values.every((value) => value !== undefined) ? [...new Set(values)] : undefined;
+
+/** Whether `outer` has every plan that `inner` has. */
+export const covers = (outer: Selection, inner: Selection): boolean =>
+  hasAll(outer.state, inner.state) && hasAll(outer.planYear, inner.planYear);
+
+const hasAll = <Value>(outer: readonly Value[] | undefined, inner: readonly Value[] | undefined): boolean =>
+  outer === undefined || (inner?.every((value) => outer.includes(value)) ?? false);
+
+/** Returns the state that a HIOS plan ID names; undefined for any other ID. */
+export const findHiosState = (planId: string): string | undefined =>
+  /^\d{5}([A-Z]{2})\d{7}/.exec(planId)?.[1];
+
+/** Returns what an `objectId` suggests. The plan itself may say otherwise. */
+export function guessWhereabouts(objectId: string): Whereabouts {
+  const parts = parseObjectId(objectId);
+  return { state: findHiosState(parts?.id ?? ''), planYear: parts?.planYear };
+}
