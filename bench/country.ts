@@ -11,6 +11,7 @@ import { federal, listPlans } from './federal-market.ts';
 import { type CountyMarket, listAreas, untilRight } from './federal-quotes.ts';
 import { cpuUsOfTrees, machineCpuUs } from './harness/cpu.ts';
 import { quantile } from './harness/statistics.ts';
+import { compareRepeatedImport } from './import-against.ts';
 import { type Fact, makeFolder, runImport, startClock, toTable, untilCopied } from './imports.ts';
 import { createPlan, openRedis, searchableAfterMs, untilProjected } from './plans.ts';
 
@@ -44,6 +45,7 @@ export const countryBench: Bench = {
     const rows = names.map((name, row) => [name, ...phases.map((phase) => (phase[row] ?? 0).toFixed(0))]);
     return `${toTable(facts)}\n\n${table([['CPU, s', 'until stored', 'in all', 'again'], ...rows])}`;
   },
+  compare: compareRepeatedImport,
 };
 
 async function importFirst(place: Place, files: readonly string[], areas: readonly CountyMarket[][]) {

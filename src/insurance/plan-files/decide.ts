@@ -38,7 +38,7 @@ export async function decideNew(
   const found =
     (compares || mayLookDifferent) && (await stored?.isReadable()) && (await stored?.find(objectId, plan));
   if (found) {
-    if (found.isSame && plan !== undefined) return { ...toUnchanged(plan, found.revision), cells };
+    if (found.isSame && plan !== undefined) return toIdentical(plan, found.revision, cells);
     const former = await stored?.revisions.readPlan(objectId, found.revision);
     if (former !== undefined && agreesWith(stated, former, rules)) return toUnchanged(former, found.revision);
   }
@@ -56,6 +56,10 @@ function agreesWith(stated: StatedPlan, stored: Plan, rules: Partial<MergeRules>
 
 export const areSamePlans = ({ premiums: a, ...one }: Plan, { premiums: b, ...other }: Plan): boolean =>
   canonical(one) === canonical(other) && areSameRates(a, b);
+
+export function toIdentical(plan: Plan, revision: number, cells: readonly UnreadableCell[]): Decision {
+  return { ...toUnchanged(plan, revision), cells, isIdentical: true };
+}
 
 function toUnchanged(plan: Plan, revision: number): Decision {
   const { objectId } = plan;
@@ -112,7 +116,7 @@ export async function decide(
       'not imported, because it was deleted after the export. To create it again, clear its revision';
     return { objectId, label: decision.label, kind: 'kept', cells, notes: [{ text: note }] };
   }
-  if (found.isSame && plan !== undefined) return { ...toUnchanged(plan, found.revision), cells };
+  if (found.isSame && plan !== undefined) return toIdentical(plan, found.revision, cells);
   const newest = await stored.revisions.readNewest(objectId, found.revision);
   const base = await findBase(stated, newest, stored.revisions, rules);
   if ('plan' in base) return update(stated, base, newest, rules);

@@ -46,6 +46,8 @@ export interface Decision {
   readonly plan?: Plan;
   /** The revision that it replaces: 0 if it must be new, and undefined if that does not matter. */
   readonly revision?: number;
+  /** Whether the files alone give exactly the stored plan. */
+  readonly isIdentical?: true;
   /** The stored plan, if it differs. */
   readonly former?: Plan;
   /** Cells that cannot be used. */

@@ -6,7 +6,7 @@ import { countsTowardBenchmark, findKind } from '../../plan/kind.ts';
 import { listSoldCounties } from '../rules/document/stated-rates.ts';
 import { ActuarialValues } from './actuarial-values.ts';
 import { CorrectedFiles } from './corrected-files.ts';
-import { decide, decideNew } from './decide.ts';
+import { decide, decideNew, toIdentical } from './decide.ts';
 import { type Decision, isWritten, maxConcurrent, type Rules, type StoredPlans } from './decision.ts';
 import {
   type Declaration,
@@ -21,7 +21,7 @@ import type { Finding, Item, MarketFact, Origin, ReadOptions } from './layout.ts
 import type { PlanFiles } from './layouts.ts';
 import { MarketSources } from './sources.ts';
 import { SplitVariants } from './split-variants.ts';
-import type { StatedPlan } from './stated-plan.ts';
+import { mergeStated, type StatedPlan } from './stated-plan.ts';
 
 export type Step =
   | Finding
@@ -192,15 +192,32 @@ async function* decideAll(
   // Imports that declare markets compare with stored plans, so that unchanged ones withdraw no market. Others can skip
   // those reads.
   let hasMarkets = options.scope === 'whole';
+  // The revisions of the plans that the comparison of their market has found stored exactly as the files have them.
+  const identical = new Map<string, number | undefined>();
+  const compare = async (stated: StatedPlan) => {
+    const decision = await decidePlan(stated, options, corrections);
+    if (decision.isIdentical) identical.set(stated.objectId, decision.revision);
+    return decision;
+  };
+  const recall = (stated: StatedPlan) => {
+    const revision = identical.get(stated.objectId);
+    if (revision === undefined) return undefined;
+    const { plan, cells } = mergeStated(stated, undefined, {
+      isConfirmed: options.isConfirmed,
+      isWhole: true,
+    });
+    return plan && toIdentical(plan, revision, cells);
+  };
   const toStep = async (item: Item): Promise<Step | MarketFact | Origin> => {
     if (item.kind !== 'plan') return item;
-    return { kind: 'decision', decision: await decidePlan(item.plan, options, corrections, hasMarkets) };
+    const decision = recall(item.plan) ?? (await decidePlan(item.plan, options, corrections, hasMarkets));
+    return { kind: 'decision', decision };
   };
   let group: Item[] = [];
   for await (const item of items) {
     if (item.kind === 'listing') {
       hasMarkets = true;
-      group.push(...(await corrections.add(item, (plan) => decidePlan(plan, options, corrections))));
+      group.push(...(await corrections.add(item, compare)));
     } else if (item.kind === 'origin' || item.kind === 'renewals' || item.kind === 'zip-counties')
       corrections.learn(item);
     const refusal = item.kind === 'plan' ? corrections.refuse() : undefined;

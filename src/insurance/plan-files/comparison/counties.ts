@@ -8,8 +8,9 @@ import { checkAgainst, type DeclaredPlans } from '../../rules/rating/declaration
 import { withoutMixing } from '../../rules/rating/fictional.ts';
 import type { Market } from '../../rules/rating/market.ts';
 import { ageBands } from '../../rules/rating/premium.ts';
-import { type PlanCard, toPlanCard, toRateCard } from '../../rules/rating/rate-card.ts';
+import { listRatesIn, type PlanCard, type RateCard, toPlanCard } from '../../rules/rating/rate-card.ts';
 import { findBenchmark } from '../../rules/subsidy/benchmark.ts';
+import { getOrAdd } from '../cms/values.ts';
 import type { Move } from './moves.ts';
 import { family } from './terms.ts';
 
@@ -72,13 +73,12 @@ export function compareBenchmarks(state: string, planYear: number, ...versions: 
 function openCounties(planYear: number, { plans: { cards }, declared }: Version) {
   const sold = new Set(cards.flatMap(({ objectId, rates }) => (rates.length > 0 ? objectId : [])));
   const toMarket = checkAgainst(declared, planYear, (objectId) => sold.has(objectId));
-  return (county: string) =>
-    withoutMixing(
-      toMarket(
-        county,
-        cards.flatMap((card) => toRateCard(card, county) ?? []),
-      ),
-    );
+  const byCounty = new Map<string, RateCard[]>();
+  for (const plan of cards) {
+    for (const county of listSoldCounties({ premiums: plan.rates }))
+      getOrAdd(byCounty, county, () => []).push({ plan, rates: listRatesIn(plan.rates, county) });
+  }
+  return (county: string) => withoutMixing(toMarket(county, byCounty.get(county) ?? []));
 }
 
 /** Counties with the same key have the same benchmarks. */

@@ -39,19 +39,29 @@ export const isQuoted = (field: string): boolean => !unquoted.some((pattern) => 
 /** Their keys are ages, counties, or family tiers, not fields. */
 const tables = new Set(['prices', 'tobaccoPrices', 'familyPrices', 'zipCodes']);
 
-/** Returns the values of each field, each after the service or rating area that it belongs to. */
-function listValues({ benefits = [], premiums = [], ...plan }: ComparedPlan): Map<string, unknown[]> {
+/**
+ * Returns the values of each field, each after the service or rating area that it belongs to.
+ *
+ * @param isCompared if not, only the fields matter, so one value of each table is enough
+ */
+function listValues({ benefits = [], premiums = [], ...plan }: ComparedPlan, isCompared = true) {
   const fields = new Map<string, unknown[]>();
+  // A map must flatten and hash each new text, so a path is joined only once.
+  const paths = new Map<string, Map<string, string>>();
   function add(field: string, owner: unknown, value: unknown): void {
     if (value === undefined || value === false || field === derived) return;
     if (typeof value !== 'object' || value === null) getOrAdd(fields, field, () => []).push(owner, value);
     else if (Array.isArray(value))
       for (const item of value) add(item?.tier === undefined ? field : `${field}.${item.tier}`, owner, item);
     else {
-      for (const [name, inner] of Object.entries(value)) {
-        const path = field === '' ? name : `${field}.${name}`;
-        if (tables.has(name)) for (const [key, each] of Object.entries(inner ?? {})) add(path, key, each);
-        else if (!ignored.has(name)) add(path, owner, inner);
+      const joined = getOrAdd(paths, field, () => new Map<string, string>());
+      for (const name in value) {
+        if (ignored.has(name)) continue;
+        const inner = (value as Record<string, unknown>)[name];
+        const path = getOrAdd(joined, name, () => (field === '' ? name : `${field}.${name}`));
+        if (!tables.has(name)) add(path, owner, inner);
+        else if (isCompared || !fields.has(path))
+          for (const [key, each] of Object.entries(inner ?? {})) add(path, key, each);
       }
     }
   }
@@ -75,7 +85,7 @@ function listValues({ benefits = [], premiums = [], ...plan }: ComparedPlan): Ma
  * @param planId the same for all variants of a plan
  */
 export function tallyFields(tallies: Tallies, planId: string, before: ComparedPlan, after: ComparedPlan) {
-  const old = listValues(before);
+  const old = listValues(before, after !== before);
   const now = after === before ? old : listValues(after);
   const findOutcome = (field: string) => {
     const [from = [], to = []] = [old.get(field), now.get(field)];

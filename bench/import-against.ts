@@ -1,0 +1,40 @@
+/** Imports the files of a large state again, with each side's own command and API. */
+import { join } from 'node:path';
+import type { Place } from './bench.ts';
+import { writeFederalFiles } from './federal-files.ts';
+import { listTexasPlans } from './federal-market.ts';
+import { startApi } from './harness/processes.ts';
+import { type Findings, mapPair, type Pair, takeTurn, takeTurns, toMeasure } from './harness/turns.ts';
+import { makeFolder, measureImport, untilCopied } from './imports.ts';
+import { openRedis } from './plans.ts';
+
+export async function compareRepeatedImport(place: Place, roots: Pair<string>): Promise<Findings> {
+  const folder = await makeFolder(place);
+  const files = await writeFederalFiles(folder, listTexasPlans());
+  await measureImport(place, openRedis(place), files);
+  await untilCopied(place);
+  const sides = await takeTurn(roots, async (root) => ({ root, url: (await startApi(place, root)).url }));
+  const turns = await takeTurns(sides, place.turns, ({ root, url }) =>
+    importAgain(place, [join(root, 'dev'), 'import', ...files, '--url', url, '--token', place.token], folder),
+  );
+  return {
+    measures: [
+      toMeasure('importing Texas again, ms', turns, ({ tookMs }) => tookMs),
+      toMeasure("  the command's CPU, ms", turns, ({ cpuMs }) => cpuMs),
+    ],
+    answers: new Map(turns.map((turn, at) => [`turn ${at + 1}`, mapPair(turn, ({ outcomes }) => outcomes)])),
+  };
+}
+
+async function importAgain({ devEnv, started }: Place, command: string[], cwd: string) {
+  const beganMs = performance.now();
+  const child = Bun.spawn(command, { cwd, env: devEnv, stdio: ['ignore', 'ignore', 'pipe'] });
+  started.defer(async () => child.kill());
+  const [code, report] = await Promise.all([child.exited, child.stderr.text()]);
+  const tookMs = performance.now() - beganMs;
+  // The last count of each outcome is the final one.
+  const counts = report.matchAll(/([\d,]+) (created|replaced|unchanged|deleted|kept|failed)\b/g);
+  const outcomes = Object.fromEntries(counts.map(([, count, outcome]) => [outcome, count]));
+  if (code !== 0 || !('unchanged' in outcomes)) throw new Error(`The import failed: ${report.slice(-2_000)}`);
+  return { tookMs, cpuMs: Number(child.resourceUsage()?.cpuTime.total) / 1e3, outcomes };
+}
