@@ -12,7 +12,7 @@ import { copyToNextYear, writeFederalFiles } from './federal-files.ts';
 import { federal, listPlans, type StandardPlan } from './federal-market.ts';
 import { type CountyMarket, listAreas, shopper } from './federal-quotes.ts';
 import { untilIdle } from './harness/cpu.ts';
-import { startApi, startServer } from './harness/processes.ts';
+import { startApi, startRole } from './harness/processes.ts';
 import { thinIndex } from './harness/thin-index.ts';
 import { type Fact, makeFolder, runImport, toTable } from './imports.ts';
 import { openRedis, untilProjected } from './plans.ts';
@@ -50,8 +50,7 @@ async function startConsumers(place: Place): Promise<void> {
   place.started.defer(() => proxy.stop(true));
   // A check of the index would find the missing documents.
   const env = { ...place.env, ELASTICSEARCH_URLS: proxy.url.origin, ANTI_ENTROPY_MS: '3600000' };
-  for (const role of ['search-consumer', 'history-consumer'])
-    await startServer({ ...place, env }, role, ['src/main.ts', role], '/readyz');
+  for (const role of ['search-consumer', 'history-consumer']) await startRole({ ...place, env }, role);
 }
 
 async function measureRedis(redis: Redis, name: string): Promise<Fact[]> {

@@ -7,6 +7,7 @@ import { PlanFile } from '../../src/insurance/plan-files/json/plan-file.ts';
 import { type PlanAtRevision, PlanTable } from '../../src/insurance/plan-files/table/plan-table.ts';
 import type { Chunks } from '../../src/insurance/sheets/decode.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { select } from '../../src/plan/selection.ts';
 import { toState } from '../../src/plan/states.ts';
 import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { type ExportedPlan, readExport } from '../import/read-export.ts';
@@ -66,7 +67,10 @@ export const exportPlans = defineCommand(
     };
     await writeWhole(out, signal, async (path) => {
       const plans = table === undefined ? path : `${path}.plans`;
-      const lines = readExport(api, signal, { hasRevisions: table !== undefined });
+      const selection = select([
+        { state, planYear: values.year === undefined ? undefined : Number(values.year) },
+      ]);
+      const lines = readExport(api, signal, { hasRevisions: table !== undefined, selection });
       await pipeline(chooseLines(lines, add), createWriteStream(plans));
       const read = () => readPlans(plans, signal);
       if (kind === 'xlsx' && table !== undefined) await Bun.write(path, await table.toWorkbook(read));

@@ -51,8 +51,7 @@ export class PlanDownloads {
   async #listIds(): Promise<Set<string>> {
     const objectIds = await readManifest(this.#api, this.#signal);
     if (objectIds !== undefined) return objectIds;
-    for await (const exported of readExport(this.#api, this.#signal, { hasRevisions: true }))
-      this.#take(exported);
+    for await (const exported of this.#read(allPlans)) this.#take(exported);
     return new Set();
   }
 
@@ -60,9 +59,13 @@ export class PlanDownloads {
     const remaining = await this.open();
     if (remaining.size === 0 || this.#exported.some((each) => covers(each, needed))) return;
     const selection = this.#widen(needed);
-    for await (const exported of readExport(this.#api, this.#signal, { hasRevisions: true, selection }))
+    for await (const exported of this.#read(selection))
       if (remaining.delete(exported.plan.objectId)) this.#take(exported);
     this.#exported.push(selection);
+  }
+
+  #read(selection: Selection): AsyncIterable<ExportedPlan> {
+    return readExport(this.#api, this.#signal, { hasRevisions: true, skipsBenefits: true, selection });
   }
 
   #widen(needed: Selection): Selection {

@@ -21,6 +21,8 @@ interface ExportOptions {
   readonly hasRevisions?: boolean;
   /** The plans that are needed. Others may come, too. */
   readonly selection?: Selection;
+  /** Whether `plan` may lack its benefits, which are most of the time that parsing takes. `line` has them anyway. */
+  readonly skipsBenefits?: boolean;
 }
 
 /** How often in a row a response may break off, or bring nothing new. */
@@ -41,22 +43,43 @@ export async function* readExport(
   }
 }
 
+const parse = (line: Buffer): Schemas['ExportLine'] => JSON.parse(line.toString());
+
+/** In the canonical form, `creationDate` follows the benefits, and none of the members between identifies a plan. */
+function parseWithoutBenefits(line: Buffer): Schemas['ExportLine'] {
+  const from = line.indexOf(',"benefits":[');
+  const to = from < 0 ? -1 : line.indexOf(',"creationDate":', from);
+  if (to < 0) return parse(line);
+  try {
+    return JSON.parse(line.toString('utf8', 0, from) + line.toString('utf8', to));
+  } catch {
+    // An extended contract has given one of these names to an inner object.
+    return parse(line);
+  }
+}
+
 class Export {
   readonly #api: Api;
   readonly #signal: AbortSignal;
   readonly #hasRevisions: boolean;
   readonly #selection: Selection;
+  readonly #parse: (line: Buffer) => Schemas['ExportLine'];
   /** Where the export continues. */
   #mark: Schemas['ExportMark'] | undefined;
   /** Where the changes continue. */
   #since: string | null = null;
   #attempts = 0;
 
-  constructor(api: Api, signal: AbortSignal, { hasRevisions = false, selection = {} }: ExportOptions) {
+  constructor(
+    api: Api,
+    signal: AbortSignal,
+    { hasRevisions = false, selection = {}, skipsBenefits }: ExportOptions,
+  ) {
     this.#api = api;
     this.#signal = signal;
     this.#hasRevisions = hasRevisions;
     this.#selection = selection;
+    this.#parse = skipsBenefits ? parseWithoutBenefits : parse;
   }
 
   /** May yield a plan repeatedly. */
@@ -77,9 +100,8 @@ class Export {
     const { body, headers } = await this.#requestPlans(query);
     this.#since ??= headers.get('change-token');
     const reader = (body ?? new Blob().stream()).getReader();
-    const decoder = new TextDecoder();
     for await (const { bytes: line = new Uint8Array() } of readLines(reader, Number.POSITIVE_INFINITY)) {
-      const value: Schemas['ExportLine'] = JSON.parse(decoder.decode(line));
+      const value = this.#parse(Buffer.from(line.buffer, line.byteOffset, line.length));
       if ('token' in value) this.#mark = value;
       else yield 'plan' in value ? { ...value, line } : { plan: value, line };
     }

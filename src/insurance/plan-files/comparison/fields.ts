@@ -39,42 +39,61 @@ export const isQuoted = (field: string): boolean => !unquoted.some((pattern) => 
 /** Their keys are ages, counties, or family tiers, not fields. */
 const tables = new Set(['prices', 'tobaccoPrices', 'familyPrices', 'zipCodes']);
 
+/** A field with those inside it. Joining and looking up each path anew would take most of a comparison's time. */
+interface Field {
+  readonly path: string;
+  readonly inner: Map<string, Field>;
+  values: unknown[] | undefined;
+}
+
+const toField = (path: string): Field => ({ path, inner: new Map(), values: undefined });
+
+function enter({ path, inner }: Field, name: string): Field {
+  const known = inner.get(name);
+  if (known !== undefined) return known;
+  const field = toField(path === '' ? name : `${path}.${name}`);
+  inner.set(name, field);
+  return field;
+}
+
 /**
  * Returns the values of each field, each after the service or rating area that it belongs to.
  *
- * @param isCompared if not, only the fields matter, so one value of each table is enough
+ * @param isCompared if not, only the fields matter, so one value of each is enough
  */
 function listValues({ benefits = [], premiums = [], ...plan }: ComparedPlan, isCompared = true) {
   const fields = new Map<string, unknown[]>();
-  // A map must flatten and hash each new text, so a path is joined only once.
-  const paths = new Map<string, Map<string, string>>();
-  function add(field: string, owner: unknown, value: unknown): void {
-    if (value === undefined || value === false || field === derived) return;
-    if (typeof value !== 'object' || value === null) getOrAdd(fields, field, () => []).push(owner, value);
-    else if (Array.isArray(value))
-      for (const item of value) add(item?.tier === undefined ? field : `${field}.${item.tier}`, owner, item);
-    else {
-      const joined = getOrAdd(paths, field, () => new Map<string, string>());
-      for (const name in value) {
-        if (ignored.has(name)) continue;
-        const inner = (value as Record<string, unknown>)[name];
-        const path = getOrAdd(joined, name, () => (field === '' ? name : `${field}.${name}`));
-        if (!tables.has(name)) add(path, owner, inner);
-        else if (isCompared || !fields.has(path))
-          for (const [key, each] of Object.entries(inner ?? {})) add(path, key, each);
-      }
+  const needsValues = ({ values }: Field) => isCompared || values === undefined;
+  function add(field: Field, owner: unknown, value: unknown): void {
+    if (value === undefined || value === false) return;
+    if (typeof value !== 'object' || value === null) {
+      if (!needsValues(field) || field.path === derived) return;
+      field.values ??= getOrAdd(fields, field.path, () => []);
+      field.values.push(owner, value);
+    } else if (Array.isArray(value))
+      for (const item of value) add(item?.tier === undefined ? field : enter(field, item.tier), owner, item);
+    else addMembers(field, owner, value as Record<string, unknown>);
+  }
+  function addMembers(outer: Field, owner: unknown, members: Record<string, unknown>): void {
+    for (const name in members) {
+      if (ignored.has(name)) continue;
+      const field = enter(outer, name);
+      if (!tables.has(name)) add(field, owner, members[name]);
+      else if (needsValues(field))
+        for (const [key, each] of Object.entries(members[name] ?? {})) add(field, key, each);
     }
   }
-  add('', '', plan);
+  const root = toField('');
+  add(root, '', plan);
   for (const premium of premiums) {
-    add('premiums', '', premium.ratingArea);
-    add('premiums', premium.ratingArea, premium);
+    add(enter(root, 'premiums'), '', premium.ratingArea);
+    add(enter(root, 'premiums'), premium.ratingArea, premium);
   }
   for (const benefit of benefits) {
     const service = benefit.code ?? benefit.name;
-    add('benefits', '', service);
-    add(`benefits[${service}]`, '', true);
-    add('benefits', service, benefit);
+    add(enter(root, 'benefits'), '', service);
+    getOrAdd(fields, `benefits[${service}]`, () => []).push('', true);
+    add(enter(root, 'benefits'), service, benefit);
   }
   return fields;
 }
@@ -86,7 +105,9 @@ function listValues({ benefits = [], premiums = [], ...plan }: ComparedPlan, isC
  */
 export function tallyFields(tallies: Tallies, planId: string, before: ComparedPlan, after: ComparedPlan) {
   const old = listValues(before, after !== before);
-  const now = after === before ? old : listValues(after);
+  for (const field of old.keys()) openTally(tallies, field).had++;
+  if (after === before) return [];
+  const now = listValues(after);
   const findOutcome = (field: string) => {
     const [from = [], to = []] = [old.get(field), now.get(field)];
     if (to.length < from.length / 2) return 'lost';
@@ -98,8 +119,7 @@ export function tallyFields(tallies: Tallies, planId: string, before: ComparedPl
   const differing: string[] = [];
   for (const field of new Set([...old.keys(), ...now.keys()])) {
     const tally = openTally(tallies, field);
-    if (old.has(field)) tally.had++;
-    const outcome = old === now ? undefined : findOutcome(field);
+    const outcome = findOutcome(field);
     if (outcome === undefined || replaced.some((list) => field !== list && field.startsWith(list))) continue;
     tally[outcome]++;
     if (outcome === 'lost') tally.losers.add(planId);

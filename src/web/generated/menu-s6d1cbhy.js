@@ -1,4 +1,4 @@
-import{r,e,jn}from"./main-dq56s294.js";var s=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
+import{r,e,jn}from"./main-50tm7pwx.js";var s=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
 .dropdown {
   position: relative;
 }
