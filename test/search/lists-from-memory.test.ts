@@ -41,6 +41,8 @@ const variants = [
 function describePlan(at: number) {
   const pick = <Value>(values: readonly Value[]) => values[at % values.length];
   const pickOrNone = (values: readonly string[]) => pick([...values, undefined]);
+  // One plan makes every list ask for a ZIP code, whatever the filters.
+  const places = at === 39 ? { zipCodes: { [county]: ['36003'] } } : { counties: [county] };
   return {
     planType: pick(spellings.planType),
     state: pickOrNone(spellings.state),
@@ -50,7 +52,7 @@ function describePlan(at: number) {
     attributes: pick(variants),
     planYear: pick([2026, 2026, 2026, 2027]),
     diabetesCost: pick([900, undefined]),
-    premiums: [{ ratingArea: 1, counties: [county], prices: { '0': 300 + (at % 7) } }],
+    premiums: [{ ratingArea: 1, ...places, prices: { '0': 300 + (at % 7) } }],
   };
 }
 
@@ -107,7 +109,12 @@ test('each value of a filter lists the same plans from memory as from the index'
   }
 }, 60_000);
 
-test('so do their combinations, in any case, order, and size of pages', async () => {
+test('a plan that a filter leaves out still counts for the reasons of an empty list', async () => {
+  const [page] = await readPages('sort=premium&metalLevel=Platinum&premiumMax=400');
+  expect(page).toMatchObject({ total: 0, unmatched: ['metalLevel'] });
+});
+
+test('combined filters list the same from both, in any case, order, and size of pages', async () => {
   const spelled = (values: readonly string[]) => fc.mixedCase(fc.constantFrom(...values));
   const some = (values: readonly string[]) => fc.array(spelled(values), { minLength: 1, maxLength: 3 });
   const conditions = fc.record(

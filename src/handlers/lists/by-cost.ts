@@ -10,22 +10,29 @@ import {
   type PlanSummary,
 } from '../../es/lists/plans.ts';
 import type { Cost, PricedPlan } from '../../insurance/markets/price-county.ts';
-import { toCardTest } from './card-filter.ts';
 
 /** Beyond all amounts, so that plans whose cost is unknown come last, by their premiums. */
 const unknownCents = 1e12;
+
+interface Pricing {
+  readonly cost: Cost;
+  readonly priced: ReadonlyMap<string, PricedPlan>;
+  /** False if only plans that meet the conditions were priced, and there are no facets to count. */
+  readonly needsIndex: boolean;
+}
 
 /** Finds a page of plans by a cost. The index is asked only for what memory lacks: other conditions, facets, highlights. */
 export async function findPlansByCost(
   search: Search,
   filter: PlanFilter,
-  { cost, priced }: { readonly cost: Cost; readonly priced: ReadonlyMap<string, PricedPlan> },
+  { cost, priced, needsIndex }: Pricing,
   { after, ...bounds }: PlanPageBounds,
   counts: Counts,
 ): Promise<FoundPlans> {
-  const { ids, counted } =
-    findInMemory(filter, priced, counts) ??
-    (await findPlanIds(search, filter, { ...bounds, limit: priced.size }, counts));
+  const all = filter.premiumMax ?? filter.county ?? [];
+  const { ids, counted } = needsIndex
+    ? await findPlanIds(search, filter, { ...bounds, limit: priced.size }, counts)
+    : { ids: all, counted: counts.total ? { total: all.length } : {} };
   const rest = ids
     .map((id) => {
       const costs = priced.get(id)?.costs;
@@ -47,17 +54,6 @@ export async function findPlansByCost(
     end,
     counted,
   };
-}
-
-/** Like `findPlanIds`, but returns undefined if only the index can answer. */
-function findInMemory(filter: PlanFilter, priced: ReadonlyMap<string, PricedPlan>, counts: Counts) {
-  const accepts = toCardTest(filter);
-  if (accepts === undefined || counts.facets.length > 0) return undefined;
-  const ids = (filter.premiumMax ?? filter.county ?? []).filter((id) => {
-    const plan = priced.get(id);
-    return plan !== undefined && accepts(plan.card);
-  });
-  return { ids, counted: counts.total ? { total: ids.length } : {} };
 }
 
 function toSummary({ card }: PricedPlan): PlanSummary {

@@ -12,7 +12,7 @@ interface Card {
   readonly isOtherVariant: boolean;
 }
 
-type CardTest = (card: Card) => boolean;
+export type CardTest = (card: Card) => boolean;
 
 const readers: Readonly<Record<Label, (card: Card) => string | undefined>> = {
   planType: (card) => card.planType,
@@ -22,12 +22,12 @@ const readers: Readonly<Record<Label, (card: Card) => string | undefined>> = {
   issuer: (card) => card.statedIssuer,
 };
 
-/** Pricing a county has already applied these. */
+/** Pricing a county applies these. */
 const ofPricing = ['org', 'planYear', 'county', 'premiumMax'] as const;
 
 const inMemory: ReadonlySet<string> = new Set<keyof PlanFilter>([...ofPricing, ...labels, 'variant']);
 
-/** Returns a test for the cards of priced plans, or undefined if a condition needs the index. */
+/** Returns a test for the cards of a county, or undefined if a condition needs the index. */
 export function toCardTest(filter: PlanFilter): CardTest | undefined {
   if (Object.entries(filter).some(([name, value]) => value !== undefined && !inMemory.has(name)))
     return undefined;

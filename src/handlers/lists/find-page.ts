@@ -22,6 +22,7 @@ import type { Place } from '../../insurance/rules/rating/premium.ts';
 import { loadSurcharge } from '../../limits/weights.ts';
 import type { Client, Context } from '../context.ts';
 import { findPlansByCost } from './by-cost.ts';
+import { type CardTest, toCardTest } from './card-filter.ts';
 import { findCorrection } from './meant.ts';
 
 export type ListOrder = PlanOrder | Cost;
@@ -63,10 +64,12 @@ export async function findPage(context: Context, request: ListRequest): Promise<
   const { search } = context;
   const { filter, shopper, order, page, counts } = request;
   const { after } = page;
-  const { priced, isDivided, narrowed } = await narrow(context, request, filter.planYear);
+  const isWanted = isCost(order) && counts.facets.length === 0 ? toCardTest(filter) : undefined;
+  const needsIndex = isWanted === undefined;
+  const { priced, isDivided, narrowed } = await narrow(context, request, filter.planYear, isWanted);
   const needsZipCode = isDivided && after === undefined && shopper?.place.zipCode === undefined;
   const { items, end, counted } = isCost(order)
-    ? await findPlansByCost(search, narrowed, { cost: order, priced }, page, counts)
+    ? await findPlansByCost(search, narrowed, { cost: order, priced, needsIndex }, page, counts)
     : await findPlans(search, narrowed, order, page, counts);
   if (request.corrects && filter.q !== undefined && items.length === 0) {
     const meant = await findCorrection(context, request.client, filter.q, filter.org);
@@ -83,7 +86,7 @@ export async function findPage(context: Context, request: ListRequest): Promise<
     counted: {
       ...counted,
       ...(needsZipCode && { needsZipCode }),
-      ...(isEmpty && { unmatched: await explainEmpty(context, request, narrowed) }),
+      ...(isEmpty && { unmatched: await explainEmpty(context, request, needsIndex ? narrowed : undefined) }),
     },
   };
 }
@@ -93,10 +96,12 @@ async function narrow(
   { markets }: Context,
   { client, filter, shopper }: ListRequest,
   planYears: readonly number[] | undefined,
+  isWanted?: CardTest,
 ): Promise<PricedCounty & { readonly narrowed: PlanFilter }> {
   if (shopper === undefined) return { priced: new Map(), isDivided: false, narrowed: filter };
   const { place, people, premiumMax } = shopper;
-  const found = await priceCounty(await openMarkets(markets, filter.org, client), place, people, planYears);
+  const reader = await openMarkets(markets, filter.org, client);
+  const found = await priceCounty(reader, place, people, planYears, isWanted);
   const county = [...found.priced.keys()];
   if (premiumMax === undefined) return { ...found, narrowed: { ...filter, county } };
   const affordable = county.filter((id) => (found.priced.get(id)?.costs.premium ?? 0) <= toCents(premiumMax));
@@ -114,7 +119,9 @@ function openMarkets(markets: Context['markets'], org: string | undefined, clien
   });
 }
 
-async function explainEmpty(context: Context, request: ListRequest, narrowed: PlanFilter) {
+/** @param known the filter with all plans of the county, if they have been priced */
+async function explainEmpty(context: Context, request: ListRequest, known: PlanFilter | undefined) {
+  const narrowed = known ?? (await narrow(context, request, request.filter.planYear)).narrowed;
   const isOfShopper = (name: keyof PlanFilter) => name === 'county' || name === 'premiumMax';
   let unmatched = await findUnmatched(context.search, narrowed, request.page);
   // Each condition counts alone, so these may still match in another year.

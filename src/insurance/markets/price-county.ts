@@ -31,12 +31,15 @@ const maxYears = 50;
 /**
  * Returns the plans that these people can buy at a place, with their costs; without people, all that are sold there.
  * Throws `Failure`.
+ *
+ * @param isWanted spares the pricing of other plans, which still count for `isDivided`
  */
 export async function priceCounty(
   markets: MarketReader,
   place: Place,
   people: readonly Person[],
   planYears: readonly number[] | undefined,
+  isWanted: (card: StoredCard) => boolean = () => true,
 ): Promise<PricedCounty> {
   const years = new Set(planYears ?? (await markets.years(place.county)));
   if (years.size > maxYears) throw new TooManyPlans();
@@ -47,6 +50,7 @@ export async function priceCounty(
     if (priced.size > 0) await nextTurn();
     for (const { plan, rates } of await markets.cards(place.county, year)) {
       isDivided ||= variesWithin(rates, place.county);
+      if (!isWanted(plan)) continue;
       if (people.length === 0) {
         if (rates.some((each) => appliesAt(each, place)))
           priced.set(plan.objectId, { card: plan, costs: {} });
