@@ -3,7 +3,6 @@ import type { Redis } from 'ioredis';
 import { type Api, call, read } from '../local/api.ts';
 import { defaultTokenRequest } from '../local/token.ts';
 import { toPlanPath } from '../src/insurance/plan-files/revisions.ts';
-import { Names } from '../src/names.ts';
 import { toObjectId } from '../src/plan/id.ts';
 import type { Quote } from '../src/plan/types.ts';
 import { peakMiB, residentMiB } from '../test/support/memory.ts';
@@ -56,10 +55,8 @@ async function startConsumers(place: Place): Promise<void> {
 async function measureRedis(redis: Redis, name: string): Promise<Fact[]> {
   const info = await redis.info('memory');
   const readMiB = (field: string) => Number(new RegExp(`^${field}:(\\d+)`, 'm').exec(info)?.[1]) / mib;
-  const streamBytes = await redis.memory('USAGE', new Names().changes, 'SAMPLES', 0);
   return [
     [name, readMiB('used_memory'), 'MiB'],
-    ['  without the change stream', readMiB('used_memory') - Number(streamBytes) / mib, 'MiB'],
     ['  peak', readMiB('used_memory_peak'), 'MiB'],
     ['  resident', readMiB('used_memory_rss'), 'MiB'],
   ];

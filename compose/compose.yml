@@ -61,7 +61,7 @@ services:
       BUN_JSC_forceRAMSize: '134217728'
       BUN_JSC_largeHeapGrowthFactor: '1.15'
       BUN_JSC_minEdenToOldGenerationRatio: '0.12'
-    mem_limit: 512m
+    mem_limit: 1536m
     deploy: { replicas: 2 }
     depends_on:
       redis: { condition: service_healthy }

@@ -11,12 +11,20 @@ const names = new Set(Object.values(settings).map(({ name }) => name));
 /** Environment variables. An empty one counts as not set. */
 export type Environment = Readonly<Record<string, string | undefined>>;
 
+/** With less memory, the default of `MARKET_BYTES` is halved, because evicting markets is better than being killed. */
+const memoryForMarketsBytes = 1_536 * 1_048_576;
+
 /**
  * Reads the settings from the environment, and from files that it names. Throws one error that lists all mistakes.
  *
  * @param unused required settings that the caller does not read, so that they may be missing
+ * @param memoryBytes the memory limit of the process, or else its machine's memory
  */
-export function readConfig(variables: Environment, unused: readonly (keyof Config)[] = []): Config {
+export function readConfig(
+  variables: Environment,
+  unused: readonly (keyof Config)[] = [],
+  memoryBytes = process.constrainedMemory(),
+): Config {
   const mistakes: string[] = [];
   const given = withFiles(withoutServiceLinks(variables), names, mistakes);
   // Sentinels know the address.
@@ -32,10 +40,12 @@ export function readConfig(variables: Environment, unused: readonly (keyof Confi
   // The defaults are raised if bodies of the maximum size would not fit.
   const raiseDefault = (value: number, name: string) =>
     isSet(env, name) ? value : Math.max(value, minBodiesBytes(values));
+  const isSmall = !isSet(env, settings.marketBytes.name) && memoryBytes < memoryForMarketsBytes;
   const config: Config = {
     ...values,
     bodiesBytes: raiseDefault(values.bodiesBytes, settings.bodiesBytes.name),
     orgBodiesBytes: raiseDefault(values.orgBodiesBytes, settings.orgBodiesBytes.name),
+    marketBytes: isSmall ? values.marketBytes / 2 : values.marketBytes,
   };
   if (mistakes.length === 0) mistakes.push(...findConflicts(config));
   if (mistakes.length > 0) throw new Error(`Some settings are invalid:\n  ${mistakes.join('\n  ')}`);

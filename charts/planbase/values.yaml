@@ -29,8 +29,9 @@ ca:
 api:
   replicas: 2
   resources:
+    # For all of HealthCare.gov's plans, request as much as the limit.
     requests: { cpu: 250m, memory: 512Mi }
-    limits: { memory: 512Mi }
+    limits: { memory: 1536Mi }
   # How long a stopping pod keeps serving, so that load balancers can remove it first.
   drainSeconds: 5
   # Replaces `replicas`. Needs the metrics server.

@@ -131,8 +131,8 @@ export const feedSettings = {
   marketBytes: setting(
     'MARKET_BYTES',
     integer(0, 16 * gib),
-    134_217_728,
-    'Memory per API process for the county rates behind quotes and lists',
+    268_435_456,
+    'Memory per API process for the county rates behind quotes and lists. The default is halved if the process has less than 1.5 GiB',
   ),
   feedBytes: setting('FEED_BYTES', integer(0, gib), 8_388_608, 'Memory per API process for recent changes'),
   feedStreams: setting('FEED_STREAMS', integer(0, 100_000), 1_000, 'Open event streams per process'),

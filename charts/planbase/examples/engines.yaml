@@ -1,4 +1,5 @@
-# Engines for operators.yaml, sized for HealthCare.gov's plans. These are objects for `kubectl apply`, not values.
+# Engines for operators.yaml, with a Redis for three years of HealthCare.gov's plans.
+# These are objects for `kubectl apply`, not values.
 apiVersion: elasticsearch.k8s.elastic.co/v1
 kind: Elasticsearch
 metadata: { name: search }
@@ -35,7 +36,7 @@ data:
     appendfsync always
     no-appendfsync-on-rewrite no
     save ""
-    maxmemory 3gb
+    maxmemory 5gb
     maxmemory-policy noeviction
 ---
 apiVersion: redis.redis.opstreelabs.in/v1beta2
@@ -46,7 +47,7 @@ spec:
     image: quay.io/opstree/redis:v7.2.7
     redisSecret: { name: store-password, key: password }
     # Redis may need twice its maxmemory while it rewrites the append-only file.
-    resources: { requests: { memory: 6Gi } }
+    resources: { requests: { memory: 10Gi } }
   redisConfig: { additionalRedisConfig: store-settings }
   # The operator's own probe restarts a Redis that needs half a minute to load its data.
   livenessProbe: { tcpSocket: { port: 6379 } }
