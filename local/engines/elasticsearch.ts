@@ -11,18 +11,10 @@ type NodeName = Instance['nodes'][number];
 const disk = 'cluster.routing.allocation.disk';
 
 /**
- * Java's optimizing compiler halves the cost of indexing, but by default it takes over 40 seconds of CPU itself. With
- * thresholds about twelve times as high and less inlining, it takes 15.
+ * Java's optimizing compiler halves the cost of indexing, but takes much CPU itself, and less inlining halves that. Higher
+ * thresholds would save little more, and keep indexing and searches slow for longer.
  */
-const optimizeHottestCode = [
-  '-XX:Tier4InvocationThreshold=60000',
-  '-XX:Tier4MinInvocationThreshold=8000',
-  '-XX:Tier4CompileThreshold=200000',
-  '-XX:Tier4BackEdgeThreshold=500000',
-  '-XX:MaxInlineLevel=6',
-  '-XX:FreqInlineSize=100',
-  '-XX:InlineSmallCode=800',
-];
+const inlineLess = ['-XX:MaxInlineLevel=6', '-XX:FreqInlineSize=100', '-XX:InlineSmallCode=800'];
 
 const httpPort = (node: NodeName) => `${node}Http` as const;
 const transportPort = (node: NodeName) => `${node}Transport` as const;
@@ -57,7 +49,7 @@ export function nodeCommand(instance: Instance, name: string, options: readonly 
     '-XX:+UseSerialGC',
     '-XX:+ExitOnOutOfMemoryError',
     // Tests index too little to repay the optimizing compiler.
-    ...(process.env['NODE_ENV'] === 'test' ? ['-XX:TieredStopAtLevel=1'] : optimizeHottestCode),
+    ...(process.env['NODE_ENV'] === 'test' ? ['-XX:TieredStopAtLevel=1'] : inlineLess),
     `-Djava.io.tmpdir=${join(folder, 'tmp')}`,
     // Elasticsearch 7 installs a security manager, which Java 17 allows only with this option.
     '-Djava.security.manager=allow',
