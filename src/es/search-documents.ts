@@ -6,8 +6,8 @@ import { mapSearchErrors } from './search-errors.ts';
 
 /** What Elasticsearch returns of each hit. */
 export interface Fetch {
-  readonly _source: false | string[];
-  readonly docvalue_fields: string[];
+  readonly _source: false | string[] | { readonly excludes: string[] };
+  readonly docvalue_fields?: string[];
 }
 
 /** A complete search in the live generation. */
@@ -42,7 +42,7 @@ export interface RawHit {
   readonly _id: string;
   readonly _score: number | null;
   readonly _source?: Readonly<Record<string, unknown>>;
-  readonly fields: Readonly<Record<string, readonly unknown[]>>;
+  readonly fields?: Readonly<Record<string, readonly unknown[]>>;
   readonly sort?: readonly unknown[];
   readonly highlight?: Readonly<Record<string, readonly string[]>>;
   readonly inner_hits?: Readonly<Record<string, { readonly hits: RawHits }>>;

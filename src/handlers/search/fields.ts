@@ -1,5 +1,6 @@
 import { joinField, properties, relations } from '../../es/generated/mapping.ts';
 import { tree } from '../../es/generated/tree.ts';
+import { properties as indexed } from '../../es/generation.ts';
 import type { TreeNode } from '../../plan/document/tree.ts';
 
 /** How the values of a field are compared. */
@@ -43,6 +44,11 @@ export const parentFields: ReadonlyMap<string, string> = new Map(
 
 /** The fields that identify a hit, whatever `_source` selects. */
 export const identityFields = ['planId', 'revision', '_org', joinField, ...new Set(parentFields.values())];
+
+/** The fields of a document that no hit contains. */
+export const internalFields = Object.keys(indexed).filter(
+  (name) => !sourceFields.includes(name) && !identityFields.includes(name),
+);
 
 const usesOfFields = Map.groupBy(listFields(tree), ([, name]) => name);
 

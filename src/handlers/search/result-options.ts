@@ -1,7 +1,7 @@
 import type { Highlight, SortClause } from '../../es/client.ts';
 import type { Fetch } from '../../es/search-documents.ts';
 import type { Schemas } from './compilation.ts';
-import { identityFields, readType, sourceFields } from './fields.ts';
+import { identityFields, internalFields, readType, sourceFields } from './fields.ts';
 
 /** The last sort field. Its values are unique, so pages and results do not depend on the shard. */
 const tieBreaker = 'objectId';
@@ -97,6 +97,8 @@ function listSourceFields(wanted: Schemas['SearchSource'] | undefined): string[]
  */
 export function compileFetch(wanted: Schemas['SearchSource'] | undefined): Fetch {
   const fields = listSourceFields(wanted);
+  // Elasticsearch compiles the list for each search, so the shorter one is faster. The rest also identifies the hit.
+  if (fields.length === sourceFields.length) return { _source: { excludes: internalFields } };
   // An empty list would mean all fields.
   return { _source: fields.length === 0 ? false : fields, docvalue_fields: identityFields };
 }

@@ -19,9 +19,8 @@ export interface HitOptions {
 
 /** Converts a hit to its form in the contract. */
 export function toHit(hit: RawHit, { sorts, source, inner, hasOrgs }: HitOptions): Schemas['SearchHit'] {
-  const readText = (field: string) => String(hit.fields[field]?.[0]);
-  const relation = readText(joinField);
-  const parentField = parentFields.get(relation);
+  const readText = (field: string) => String(hit.fields?.[field]?.[0] ?? hit._source?.[field]);
+  const { name: relation, parent } = readJoin(hit);
   const revision = Number(readText('revision'));
   const sort = toSortValues(hit.sort, sorts);
   return {
@@ -29,7 +28,7 @@ export function toHit(hit: RawHit, { sorts, source, inner, hasOrgs }: HitOptions
     relation: relation as Schemas['Relation'],
     planId: readText('planId'),
     ...(hasOrgs && { _org: readText('_org') }),
-    ...(parentField !== undefined && { parentId: readText(parentField) }),
+    ...(parent !== undefined && { parentId: parent }),
     revision,
     etag: entityTag(revision),
     score: hit._score,
@@ -38,6 +37,23 @@ export function toHit(hit: RawHit, { sorts, source, inner, hasOrgs }: HitOptions
     ...(hit.highlight !== undefined && { highlight: copyLists(hit.highlight) }),
     ...(hit.inner_hits !== undefined && { innerHits: toInnerHits(hit.inner_hits, inner, hasOrgs) }),
   };
+}
+
+/** The value of the join field. In the source of a plan, it is only the name. */
+interface Join {
+  readonly name: string;
+  readonly parent?: string;
+}
+
+/** A hit has either the fields that identify it, or a source that includes them: see `compileFetch`. */
+function readJoin({ fields, _source: source }: RawHit): Join {
+  if (fields?.[joinField] === undefined) {
+    const join = source?.[joinField] as Join | string;
+    return typeof join === 'string' ? { name: join } : join;
+  }
+  const name = String(fields[joinField][0]);
+  const parentField = parentFields.get(name);
+  return { name, ...(parentField !== undefined && { parent: String(fields[parentField]?.[0]) }) };
 }
 
 /** Returns the number of hits; undefined if they were not counted. */
