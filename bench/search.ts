@@ -1,15 +1,18 @@
 import { call } from '../local/api.ts';
+import { planNumber } from '../test/support/plans.ts';
 import type { Bench, Place } from './bench.ts';
 import { type Contender, compare, measureCpuTurns } from './harness/compare.ts';
 import { untilIdle } from './harness/cpu.ts';
-import { startApi, startLoad } from './harness/processes.ts';
-import { type Measure, mapPair, takeTurn, toMeasure } from './harness/turns.ts';
-import { createRequest, openRedis, untilProjected } from './plans.ts';
+import { type Running, startOtherInstance } from './harness/other-instance.ts';
+import { startLoad } from './harness/processes.ts';
+import { type Measure, type Pair, takeTurn, toMeasure } from './harness/turns.ts';
+import { createPlan, createRequest, openRedis, untilProjected } from './plans.ts';
 
 const plans = 6_000;
+const writers = 16;
 const clientCounts = [1, 8];
 /** The API's and Java's compilers are still at work during the first searches. */
-const warmUps = 1_500;
+const warmUps = 4_000;
 
 /** Every plan matches both joins. */
 const search = {
@@ -26,12 +29,12 @@ const search = {
 export const searchBench: Bench = {
   name: 'search',
   about: 'A search with two joins, compared with the same query sent to Elasticsearch directly',
+  usesDevUp: true,
   async run(place) {
-    await fill(place);
-    const subject = await toWarmContender(place, await startApi(place));
+    const subject = await prepare(place, place);
     const baseline = {
       url: place.elasticsearchUrl,
-      pids: listNodes(place),
+      pids: listPids(place, /^es\d/),
       request: { ...subject.request, path: '/planbase-plans/_search' },
     };
     const comparisons = clientCounts.map((connections) => {
@@ -39,13 +42,11 @@ export const searchBench: Bench = {
     });
     return compare(place, comparisons);
   },
-  async compare(place, roots) {
-    const { token } = place;
-    await fill(place);
-    const sides = await takeTurn(roots, async (root) => toWarmContender(place, await startApi(place, root)));
+  async compare(place, [, otherRoot]) {
+    const instances: Pair<Running> = [place, await startOtherInstance(place, otherRoot)];
+    const [subject, baseline] = await takeTurn(instances, (instance) => prepare(place, instance));
     const measures: Measure[] = [];
     for (const connections of clientCounts) {
-      const [subject, baseline] = sides;
       const turns = await measureCpuTurns(place, { subject, baseline, connections, polls: false });
       const clients = toClients(connections);
       measures.push(
@@ -53,32 +54,34 @@ export const searchBench: Bench = {
         toMeasure(`CPU per search with ${clients}, µs`, turns, ({ cpuUs }) => cpuUs),
       );
     }
-    const answers = await takeTurn(sides, ({ url }) =>
-      call({ url, token }, 'POST', '/v1/search', { body: search }),
-    );
-    const found = mapPair(answers, ({ text }) => ({ ...JSON.parse(text), tookMs: 0 }));
-    return { measures, answers: new Map([['the search', found]]) };
+    return { measures, answers: new Map([['the search', await takeTurn(instances, find)]]) };
   },
 };
 
 const toClients = (count: number) => (count === 1 ? 'one client' : `${count} clients`);
 
-const listNodes = ({ processes }: Place) =>
-  processes.flatMap(({ name, pid }) => (/^es\d/.test(name) ? [pid] : []));
+const listPids = ({ processes }: Running, names: RegExp) =>
+  processes.flatMap(({ name, pid }) => (names.test(name) ? [pid] : []));
 
-/** Creates the plans, and waits until the index has its replica and has finished merging. */
-async function fill(place: Place): Promise<void> {
-  const request = createRequest(place.token);
-  await startLoad(place)({ url: place.apiUrl, request, requests: plans, connections: 16, polls: false });
-  await untilProjected(openRedis(place));
-  const shards = `${place.elasticsearchUrl}/_cat/shards/planbase-plans?h=prirep,state`;
+/** Creates the plans, waits until the index has its replica and has finished merging, and warms up. */
+async function prepare(place: Place, instance: Running): Promise<Contender> {
+  const { apiUrl: url, elasticsearchUrl, token } = instance;
+  let created = 0;
+  const create = async () => {
+    while (created < plans) await createPlan(url, token, planNumber(`n${++created}`));
+  };
+  await Promise.all(Array.from({ length: writers }, create));
+  await untilProjected(openRedis({ ...place, ...instance }));
+  const shards = `${elasticsearchUrl}/_cat/shards/planbase-plans?h=prirep,state`;
   while (!/^r +STARTED/m.test(await (await fetch(shards)).text())) await Bun.sleep(500);
-  for (const pid of listNodes(place)) await untilIdle(pid);
+  for (const pid of listPids(instance, /^es\d/)) await untilIdle(pid);
+  const request = { ...createRequest(token), path: '/v1/search', body: JSON.stringify(search), status: 200 };
+  await startLoad(place)({ url, request, requests: warmUps, connections: 4, polls: false });
+  return { url, pids: listPids(instance, /^(?:api|redis|es\d)/), request };
 }
 
-async function toWarmContender(place: Place, api: { url: string; pid: number }): Promise<Contender> {
-  const body = JSON.stringify(search);
-  const request = { ...createRequest(place.token), path: '/v1/search', body, status: 200 };
-  await startLoad(place)({ url: api.url, request, requests: warmUps, connections: 4, polls: false });
-  return { url: api.url, pids: [api.pid, ...listNodes(place)], request };
+/** Returns the answer, without the time and the revisions, which differ between stores. */
+async function find({ apiUrl: url, token }: Running): Promise<unknown> {
+  const { text } = await call({ url, token }, 'POST', '/v1/search', { body: search });
+  return JSON.parse(text, (key, value) => (['tookMs', 'revision', 'etag'].includes(key) ? 0 : value));
 }
