@@ -45,7 +45,7 @@ function* worstCases(source: string): Generator<string> {
   }
 }
 
-const composed = { source: quantity.source, flags: quantity.flags, at: 'plan/drugs/strength.ts' };
+const composed = { source: quantity.source, flags: quantity.flags, at: 'insurance/rules/drugs/strength.ts' };
 const distinct = new Map([...patterns, composed].map((one) => [`/${one.source}/${one.flags}`, one]));
 
 describe('every regular expression takes linear time', () => {
