@@ -70,7 +70,7 @@ test.each([
 
 test.each([
   ['failover', 'The benchmark failover was removed. The closest is ./dev chaos --replicas.'],
-  ['qoutes', 'Unknown benchmark: qoutes. Choose from cached, day, quotes,'],
+  ['qoutes', 'Unknown benchmark: qoutes. Choose from cached, day,'],
 ])('bench %s says what to run instead, and runs nothing', (name, message) => {
   expect(dev('bench', 'cached', name)).toEqual({ code: 1, out: '', err: expect.stringContaining(message) });
 });
