@@ -64,9 +64,11 @@ test('all processes skip, count and log unreadable entries of the stream', async
     const counts = await Promise.all([skipped(relay, 'relay'), skipped(history, 'history')]);
     return counts.every((count) => count === broken.length);
   });
-  expect(await skipped(api, 'tail')).toBeGreaterThan(0);
-  const logged = logs(relay, 'unreadable stream entry, skipped').map(({ revision }) => Number(revision));
-  expect(logged.sort()).toEqual(broken);
+  await until('the API has counted them', 60_000, async () => (await skipped(api, 'tail')) > 0);
+  const listLogged = () =>
+    logs(relay, 'unreadable stream entry, skipped').map(({ revision }) => Number(revision));
+  await until('the relay has written its log', 60_000, async () => listLogged().length >= broken.length);
+  expect(listLogged().sort()).toEqual(broken);
   await until('the history has rejected only these entries', 60_000, async () => {
     const { pending, failed } = (await readPipeline(api.url)).history;
     return pending === 0 && failed === broken.length;
