@@ -1,7 +1,7 @@
 import { afterAll, expect, setDefaultTimeout, test } from 'bun:test';
 import { startBrowser } from '../docs/browser.ts';
 import { expectGoodView, untilCurrent } from '../support/good-view.ts';
-import { api, token } from '../support/planbase.ts';
+import { api, token, until } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 import { signIn } from './page.ts';
 
@@ -36,14 +36,17 @@ test('adds the sample plan, and marks the hits of the eight queries in its tree'
   await heading('No hits');
   await page.getByRole('button', { name: 'Add the sample plan' }).click();
   await heading('1 hit in 1 plan');
-  const marked: string[] = [];
-  for (const example of await page.getByRole('region', { name: 'Examples' }).getByRole('button').all()) {
-    await Promise.all([page.waitForResponse('**/v1/search'), example.click()]);
+  const examples = page.getByRole('region', { name: 'Examples' }).getByRole('button');
+  const readMarked = async () =>
+    (await page.locator('.hit code').allInnerTexts()).map((id) => id.slice(-3)).join(' ');
+  const expected = ['508', '501 504 507', '508', '501', '504 507', '502 503', '503', '502'];
+  for (const [index, ids] of expected.entries()) {
+    await examples.nth(index).click();
+    await until(`query ${index + 1} marks ${ids}`, 20_000, async () => (await readMarked()) === ids);
     await untilCurrent(page);
     await page.locator('.object').nth(7).waitFor();
-    marked.push((await page.locator('.hit code').allInnerTexts()).map((id) => id.slice(-3)).join(' '));
   }
-  expect(marked).toEqual(['508', '501 504 507', '508', '501', '504 507', '502 503', '503', '502']);
+  expect(await examples.count()).toBe(expected.length);
   await expectGoodView(page);
 });
 

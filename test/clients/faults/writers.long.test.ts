@@ -68,15 +68,22 @@ test("the page's worker saves every plan of a table", async () => {
     });
   const rows = Array.from({ length: planCount }, (_, at) => `P${at},2027,PPO,2027-01-01,${at},X-ray,yes`);
   const table = ['plan,planYear,planType,validFrom,deductible,benefit,covered', ...rows].join('\n');
+  const rules = {
+    overwrites: false,
+    removesMissing: false,
+    isExtract: false,
+    isConfirmed: false,
+    completes: [],
+  };
   const plans = await expectSameTarget(site, {
     async reset() {
       await servers.empty();
-      expect(await ask('check', { files: [new File([table], 'plans.csv')] })).toMatchObject({
+      expect(await ask('check', { files: [new File([table], 'plans.csv')], rules })).toMatchObject({
         result: { writes: planCount },
       });
     },
     async run() {
-      const { result, error } = await ask('save');
+      const { result, error } = await ask('save', { reason: '' });
       return { code: result.isComplete && result.saved === planCount ? 0 : 1, errors: error };
     },
     readTarget,
