@@ -60,19 +60,17 @@ export async function untilCopied({ elasticsearchUrl }: Place): Promise<void> {
   while ((await readMapping()).includes('isFilling')) await Bun.sleep(500);
 }
 
-/** Returns the seconds that a whole command takes. Throws unless it succeeds. */
-export async function runDev(
-  { devEnv, started }: Place,
-  args: readonly string[],
-  root = ownRoot,
-): Promise<string> {
+/** Runs a whole command. Throws unless it succeeds. */
+export async function timeDev({ devEnv, started }: Place, args: readonly string[], root = ownRoot) {
   const beganMs = performance.now();
-  const child = Bun.spawn([join(root, 'dev'), ...args], {
-    env: devEnv,
-    stdio: ['ignore', 'ignore', 'pipe'],
-  });
+  const child = Bun.spawn([join(root, 'dev'), ...args], { env: devEnv, stdio: ['ignore', 'pipe', 'pipe'] });
   started.defer(async () => child.kill());
-  const errors = await new Response(child.stderr).text();
+  const [output, errors] = await Promise.all([child.stdout.text(), child.stderr.text()]);
   if ((await child.exited) !== 0) throw new Error(`./dev ${args[0]} failed: ${errors.slice(-2_000)}`);
-  return ((performance.now() - beganMs) / 1_000).toFixed(1);
+  return { tookMs: performance.now() - beganMs, output };
+}
+
+/** Returns the seconds that a whole command takes. */
+export async function runDev(place: Place, args: readonly string[], root = ownRoot): Promise<string> {
+  return ((await timeDev(place, args, root)).tookMs / 1_000).toFixed(1);
 }
