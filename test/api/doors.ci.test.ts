@@ -51,10 +51,10 @@ async function openOrg(plans) {
   const bob = connect({ url: api, auth: await token({ org: name, subject: 'bob' }) });
   const toObjectId = (number, variant) => `${name}:${toId(number, variant)}:2027`;
   const read = (number) => Promise.all(variants.map((each) => me.plans.get(toObjectId(number, each))));
-  async function run(tables, flags, url = api) {
+  async function run(tables, flags, url = api, auth = bearer) {
     for (const [file, text] of Object.entries(tables)) await Bun.write(join(folder, file), text);
     const paths = Object.keys(tables).map((file) => join(folder, file));
-    const line = ['cli/main.ts', 'import', ...paths, ...flags, '--url', url, '--token', bearer];
+    const line = ['cli/main.ts', 'import', ...paths, ...flags, '--url', url, '--token', auth];
     return readEnd(Bun.spawn([process.execPath, ...line], { stdio: ['ignore', 'pipe', 'pipe'] }));
   }
   expect(await run(toTables(plans), ['--whole-market'])).toMatchObject({ code: 0 });
@@ -171,9 +171,8 @@ test('every door leaves the same plans, conflicts, and credit while a colleague 
 
 const raised = { ...start, deductible: 1200 };
 
-test('a colleague’s edit of one variant holds a table’s whole plan, even during the import', async () => {
-  const org = await openOrg([start, start, start]);
-  await org.addNote(0, '01');
+/** Passes each request on to the API, unless `intercept` answers it. Returns the proxy's URL. */
+function startProxy(intercept) {
   const proxy = Bun.serve({
     hostname: '127.0.0.1',
     port: 0,
@@ -182,12 +181,21 @@ test('a colleague’s edit of one variant holds a table’s whole plan, even dur
       const { pathname, search } = new URL(request.url);
       const { method, headers } = request;
       const body = await request.text();
-      if (body.includes(toId(1, '03'))) await org.addNote(1, '03');
-      return fetch(api + pathname + search, { method, headers, body: body || undefined, decompress: false });
+      const init = { method, headers, body: body || undefined, decompress: false };
+      return (await intercept(pathname, body)) ?? fetch(api + pathname + search, init);
     },
   });
   atEnd(() => proxy.stop(true));
-  const { code, errors } = await org.run(toTables([raised, raised, raised]), ['--replace'], proxy.url.origin);
+  return proxy.url.origin;
+}
+
+test('a colleague’s edit of one variant holds a table’s whole plan, even during the import', async () => {
+  const org = await openOrg([start, start, start]);
+  await org.addNote(0, '01');
+  const proxy = startProxy(async (_, body) => {
+    if (body.includes(toId(1, '03'))) await org.addNote(1, '03');
+  });
+  const { code, errors } = await org.run(toTables([raised, raised, raised]), ['--replace'], proxy);
   expect([code, errors]).toEqual([1, expect.stringContaining('change together or not at all')]);
   expect(await Promise.all([0, 1, 2].map(org.readDeductibles))).toEqual(
     [1000, 1000, 1200].map((amount) => variants.map(() => amount)),
@@ -249,4 +257,21 @@ test('a plan that is too large for a transaction is streamed, with a warning', a
   const { code, errors } = await org.run(toTables([raised], all, 450), ['--replace']);
   expect([code, errors]).toEqual([0, expect.stringContaining('too large for a transaction')]);
   expect(await org.readDeductibles(0)).toEqual([1200, 1200, 1200]);
+});
+
+test('without transactions or the scope to read, variants are streamed, with a warning', async () => {
+  const org = await openOrg([start]);
+  const older = startProxy((path) =>
+    path === '/v1/transactions' ? new Response(null, { status: 404 }) : undefined,
+  );
+  expect(await org.run(toTables([raised]), ['--replace'], older)).toMatchObject({
+    code: 0,
+    errors: expect.stringContaining('one by one, because the API has refused a transaction'),
+  });
+  const onlyWrites = await token({ org: org.name, scope: 'plans:write' });
+  expect(await org.run(toTables([raised, raised]), [], api, onlyWrites)).toMatchObject({
+    code: 0,
+    errors: expect.stringContaining('one by one, because the token lacks the scope plans:read'),
+  });
+  expect((await Promise.all([0, 1].map(org.readDeductibles))).flat()).toEqual(Array(6).fill(1200));
 });
