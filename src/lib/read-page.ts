@@ -5,8 +5,10 @@
 import { readdir, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ExplainedError } from './explained-error.ts';
-import { testPageVariable } from './page-folder.ts';
 import { hashName, hashPageSources } from './page-sources.ts';
+
+/** Names a folder with a build of the page, which is then used whatever the sources are. */
+export const testPageVariable = 'PLANBASE_TEST_PAGE';
 
 /** The text of each script and of the style sheet, by name. */
 export type Bundles = Readonly<Record<string, string>>;

@@ -1,0 +1,8 @@
+import { fileURLToPath } from 'node:url';
+import { testPageVariable } from '../../../../src/lib/read-page.ts';
+
+export { testPageVariable };
+
+/** The folder with the page's scripts and style sheet as of the last release. `readPage` returns the current ones. */
+export const pageFolder =
+  process.env[testPageVariable] || fileURLToPath(new URL('../../../../src/web/generated', import.meta.url));
