@@ -1,11 +1,10 @@
 /** All that the store knows of the insurance half. `insurance/` implements it, and `src/roles/api.ts` passes it in. */
 import type { FindCounties } from '../es/reading/places.ts';
-import type { Plan } from '../plan/types.ts';
+import type { MarketMove, Plan } from '../plan/types.ts';
 import type { AllHandlers } from '../routes/generated/handlers.ts';
 import type { Follower } from '../store/cache/follower.ts';
 import type { Caller } from '../store/commit.ts';
 import type { Store } from '../store/connection.ts';
-import type { MarketName } from '../store/markets.ts';
 import type { OptionalPlans } from '../store/transaction.ts';
 import type { Context } from './context.ts';
 import type { FoundPage, ListRequest } from './lists/list-request.ts';
@@ -33,12 +32,6 @@ export interface WriteRules {
   listMarketMoves(objectId: string, before: Plan | undefined, after: Plan | undefined): MarketMove[];
   /** Returns what a transaction with these moves must add to the markets' declarations to keep them true. */
   findOptionalPlans(store: Store, caller: Caller, moves: readonly MarketMove[]): Promise<OptionalPlans[]>;
-}
-
-export interface MarketMove {
-  readonly objectId: string;
-  readonly market: MarketName;
-  readonly direction: 'enters' | 'leaves';
 }
 
 export type InsuranceOperation =

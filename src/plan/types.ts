@@ -1,4 +1,4 @@
-/** A plan and its parts, as `openapi.yaml` defines them. */
+/** A plan and its parts, as `openapi.yaml` defines them, and what both halves know of its market. */
 import type { components } from '../routes/generated/types.ts';
 
 type Schemas = components['schemas'];
@@ -44,3 +44,16 @@ export type GroupQuoteItem = Sparse<Schemas['GroupQuoteItem']>;
 export type Subsidy = Sparse<Schemas['Subsidy']>;
 export type MarketPositions = Sparse<Schemas['MarketPositions']>;
 export type Position = Sparse<Schemas['AreaPosition']>;
+
+export interface MarketName {
+  readonly org: string;
+  readonly state: string;
+  readonly planYear: number;
+}
+
+export interface MarketMove {
+  readonly objectId: string;
+  readonly market: MarketName;
+  /** A plan also `leaves` if it gives up only some counties. */
+  readonly direction: 'enters' | 'leaves';
+}

@@ -1,5 +1,5 @@
 import { Failure } from '../lib/failure.ts';
-import type { MarketDeclaration } from '../plan/types.ts';
+import type { MarketDeclaration, MarketName } from '../plan/types.ts';
 import type { Store } from './connection.ts';
 import { asFailure, isConnectionFault, mapRedisErrors, outcomeUnknown, wasNeverSent } from './errors.ts';
 import { call } from './library.ts';
@@ -7,11 +7,7 @@ import { isMemoryTight, refreshMemory } from './memory.ts';
 
 export type Declaration = MarketDeclaration;
 
-export interface MarketName {
-  readonly org: string;
-  readonly state: string;
-  readonly planYear: number;
-}
+export type { MarketName };
 
 const parts = [
   'benchmarkPlans',

@@ -2,6 +2,7 @@
 import { nextTurn } from '../../lib/in-turns.ts';
 import type { Reservation } from '../../limits/shared-limit.ts';
 import { obstacles } from '../../plan/document/reverse.ts';
+import type { MarketMove } from '../../plan/types.ts';
 import { encodeFacts } from '../../revision-facts.ts';
 import type { Caller } from '../../store/commit.ts';
 import { readPlan } from '../../store/reads.ts';
@@ -14,7 +15,7 @@ import { isLongerThan, toDocument } from '../plan-document.ts';
 import { bodyTooLarge, invalidTree } from '../problems.ts';
 import { checkReservedIds } from '../reserved-ids.ts';
 import { findRevision } from '../revisions.ts';
-import type { InsuredContext, MarketMove } from '../seam.ts';
+import type { InsuredContext } from '../seam.ts';
 import { conflict, noSuchRevision, reverse } from '../undo.ts';
 import { invalid, invalidPatch, missing, outdated, type Refusal, type RequestedWrite } from './refusals.ts';
 

@@ -3,7 +3,7 @@
 import { count } from '../../lib/count.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import { countsTowardBenchmark, findKind } from '../../plan/kind.ts';
-import type { Plan } from '../../plan/types.ts';
+import type { MarketName, Plan } from '../../plan/types.ts';
 import type { components } from '../../routes/generated/types.ts';
 import { stateOfCounty } from '../places/counties.ts';
 import { listSoldCounties } from '../rules/document/stated-rates.ts';
@@ -14,11 +14,7 @@ type Part<Name extends keyof MarketDeclaration> = NonNullable<MarketDeclaration[
 
 export type Sources = Part<'sources'>;
 
-export interface MarketName {
-  readonly org: string;
-  readonly state: string;
-  readonly planYear: number;
-}
+export type { MarketName };
 
 export interface Declaration {
   readonly market: MarketName;

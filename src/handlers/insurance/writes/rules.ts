@@ -1,12 +1,13 @@
 import { dropOutdatedTexts } from '../../../insurance/rules/care/outdated-texts.ts';
 import { listMarketMoves, listNewlyOptional } from '../../../insurance/rules/rating/market-moves.ts';
 import { groupBy } from '../../../lib/group-by.ts';
+import type { MarketMove } from '../../../plan/types.ts';
 import type { Caller } from '../../../store/commit.ts';
 import type { Store } from '../../../store/connection.ts';
 import { readDeclaration } from '../../../store/markets.ts';
 import { mayRead } from '../../../store/reads.ts';
 import type { OptionalPlans } from '../../../store/transaction.ts';
-import type { MarketMove, WriteRules } from '../../seam.ts';
+import type { WriteRules } from '../../seam.ts';
 import { patchRates } from './patch-rates.ts';
 
 export const writeRules: WriteRules = { patchRates, dropOutdatedTexts, listMarketMoves, findOptionalPlans };

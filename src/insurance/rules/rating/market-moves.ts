@@ -1,22 +1,11 @@
 /** How a deliberate change of a plan changes the plans that decide its market's benchmark. */
 
 import { countsTowardBenchmark, findKind, isYes } from '../../../plan/kind.ts';
-import type { Plan } from '../../../plan/types.ts';
+import type { MarketMove, MarketName, Plan } from '../../../plan/types.ts';
 import { listSoldCounties } from '../document/stated-rates.ts';
 import type { DeclaredPlans } from './declaration.ts';
 
-interface MarketName {
-  readonly org: string;
-  readonly state: string;
-  readonly planYear: number;
-}
-
-export interface MarketMove {
-  readonly objectId: string;
-  readonly market: MarketName;
-  /** A plan also `leaves` if it gives up only some counties. */
-  readonly direction: 'enters' | 'leaves';
-}
+export type { MarketMove };
 
 /** A version is undefined if the plan does not exist. */
 export function listMarketMoves(
