@@ -4,6 +4,7 @@ import { chooseInstance, type Environment, type Instance, replicasVariable } fro
 import { defaultAccount } from '../../local/issuer/account.ts';
 import { fetchToken } from '../../local/token.ts';
 import { defineCommand, type Options, type Values } from '../../src/commands/command.ts';
+import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { hidePasswords } from '../../src/lib/hide-passwords.ts';
 import { onInterrupt, untilAborted } from '../../src/terminal/interrupt.ts';
@@ -134,7 +135,11 @@ async function isPublic(apiUrl: string): Promise<boolean> {
 async function requireInsuranceAsSet(instance: Instance, env: Environment, signal: AbortSignal) {
   if (!env['INSURANCE']) return;
   const api = withToken(toEndpoints(instance, env).apiUrl, await fetchToken(instance, env));
-  const running = (await hasInsurance(api, signal)) ? 'on' : 'off';
+  const isOn = await hasInsurance(api, signal).catch((cause) => {
+    const advice = `Already running, perhaps with other settings. Stop it first: ${program} down`;
+    throw new ExplainedError(`${toReason(cause)}\n${advice}`, { cause });
+  });
+  const running = isOn ? 'on' : 'off';
   if (running !== env['INSURANCE'])
     throw new ExplainedError(`Already running, with INSURANCE=${running}. Stop it first: ${program} down`);
 }
