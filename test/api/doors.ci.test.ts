@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { connect } from '../../packages/planbase-client/index.ts';
 import { listWrites } from '../../src/change-sets/history.ts';
+import { readUndoEffect } from '../../src/insurance/plan-files/change-sets/credits.ts';
 import { Undo } from '../../src/insurance/plan-files/change-sets/undo.ts';
 import { type } from '../../src/web/admin/sheet/sheet.fixture.ts';
 import { toSaveWrites } from '../../src/web/admin/sheet/writes.ts';
@@ -12,7 +13,7 @@ import { check } from '../../src/web/ui/worker/check.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 import { api, token } from '../support/planbase.ts';
-import { unique } from '../support/plans.ts';
+import { largePlan, unique } from '../support/plans.ts';
 
 setDefaultTimeout(120_000);
 
@@ -274,4 +275,19 @@ test('without transactions or the scope to read, variants are streamed, with a w
     errors: expect.stringContaining('one by one, because the token lacks the scope plans:read'),
   });
   expect((await Promise.all([0, 1].map(org.readDeductibles))).flat()).toEqual(Array(6).fill(1200));
+});
+
+test('the preview of an undo mentions tax credits only for plans with rates', async () => {
+  const org = await openOrg([start]);
+  async function preview(write) {
+    const changeSet = unique();
+    await write(org.me.change({ id: changeSet }));
+    const writes = await listWrites(org.page.send, { changeSet });
+    return (await readUndoEffect(org.page.send, writes, { conflicts: [] })).lines;
+  }
+  const plan = largePlan({ objectId: unique(), services: 1, org: org.name });
+  expect(await preview((change) => change.plans.create(plan))).toEqual([]);
+  expect(await preview((change) => org.set(change, 0, raised))).toEqual([
+    expect.stringContaining('tax credits'),
+  ]);
 });

@@ -68,5 +68,8 @@ export async function readUndoEffect(
     const { stored, stops } = await readWayBack(send, trail);
     return { before: stored.plan, after: (stops.at(-1) ?? stored).plan };
   });
+  // Plans without rates have nothing to do with tax credits.
+  if (!changes.some(({ before, after }) => before?.premiums?.length || after?.premiums?.length))
+    return { mayChange: false, lines: [] };
   return await readCreditEffect(send, changes);
 }
