@@ -18,6 +18,11 @@ export function indexCardsBy(toKey: (plan: PlanCard) => string): (market: Market
   );
   return (market, key) => {
     const [hashes, hash] = [listHashes(market), toHash(key)];
-    return market.cards.filter((card, at) => hashes[at] === hash && toKey(card.plan) === key);
+    const found: RateCard[] = [];
+    for (let at = hashes.indexOf(hash); at >= 0; at = hashes.indexOf(hash, at + 1)) {
+      const card = market.cards[at];
+      if (card !== undefined && toKey(card.plan) === key) found.push(card);
+    }
+    return found;
   };
 }

@@ -56,8 +56,10 @@ export function findSavings(from: Offer, to: Offer, costs: HouseholdCosts) {
 function toTotals(offer: Offer, costs: HouseholdCosts): Totals {
   const { plan } = offer;
   const worstCase = findWorstCase(plan, netPremium(offer), costs.size, costs.months);
+  const { expectedYearlyCost, badYearCost } = describeExpectedCost(offer, costs) ?? {};
   return {
-    ...describeExpectedCost(offer, costs),
+    expectedYearlyCost,
+    badYearCost,
     netPremium: fromCents(netPremium(offer)),
     months: costs.months,
     worstCase: worstCase && fromCents(worstCase),
@@ -78,6 +80,8 @@ function listWinners(offers: readonly Offer[], rival: Offer, held: Held, costs: 
   const totals = { ...toTotals(rival, costs), drugs: held.drugs };
   const cost = findExpectedCost(rival, costs);
   const beats = (offer: Offer) => {
+    // Most plans fail this, which is far cheaper to find out than their bad year.
+    if ((findExpectedCost(offer, costs) ?? 0) >= (cost ?? Infinity)) return false;
     const own = toTotals(offer, costs);
     return isCheaper(own, totals) && findDrawback(own, totals) === undefined;
   };
