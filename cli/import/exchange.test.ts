@@ -81,3 +81,14 @@ test.each([
   const { store } = await replaceAll(before, file);
   expect([...store.plans.values()]).toEqual(before);
 });
+
+test('answers keep the line numbers of the file, however often the lines are sent', async () => {
+  const owned = { status: 409, problem: { type: 'urn:planbase:problem:object-owned' } };
+  const written = { status: 200, outcome: 'replaced' };
+  const rounds = [[owned, written], [written]];
+  const failed = [7, 9].map((line) => ({ ...owned, line, text: '{}' }));
+  const answers = await resolveExchanges(failed, async () =>
+    rounds.shift().map((answer, at) => ({ ...answer, line: at + 1 })),
+  );
+  expect([...answers].map(([line, { status }]) => `${line}: ${status}`)).toEqual(['7: 200', '9: 200']);
+});

@@ -39,7 +39,8 @@ export async function resolveExchanges(
     waiting = waiting.flatMap((line, index) => {
       const answer = found[index];
       if (answer !== undefined) answers.set(line.line, answer);
-      const next = { ...line, ...answer };
+      // The answer has the line's number among those that were sent again.
+      const next = { ...line, ...answer, line: line.line };
       return needsObjects(next) ? [next] : [];
     });
   }
