@@ -1,4 +1,6 @@
 import { appendFileSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { groupBy } from '../../src/lib/group-by.ts';
+import { withoutVariant } from '../../src/plan/id.ts';
 import type { FailedLine } from './exchange.ts';
 import { findMaxPrinted } from './max-printed.ts';
 import { parsePlan } from './read-plans.ts';
@@ -53,6 +55,13 @@ export class Failures {
     return readFileSync(this.path, 'utf8')
       .split('\n')
       .flatMap((line) => (line === '' ? [] : [JSON.parse(line) as FailedLine]));
+  }
+
+  /** Reads the lines that may be sent again one by one. Variants of a table that have failed together may not. */
+  readSeparate(): readonly FailedLine[] {
+    if (!this.#isTable) return this.read();
+    const plans = groupBy(this.read(), ({ text }) => text && withoutVariant(readId(text)));
+    return [...plans.values()].filter(({ length }) => length === 1).flat();
   }
 
   /** Returns the IDs of the plans of a table that have failed, also before an interruption. */

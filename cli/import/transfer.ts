@@ -234,9 +234,8 @@ async function resolveFailed(
   { failures, recount, sender: first }: Transfer,
   connection: Connection,
 ): Promise<boolean> {
-  const failed = failures.read();
   let finished = true;
-  const answers = await resolveExchanges(failed, async (texts) => {
+  const answers = await resolveExchanges(failures.readSeparate(), async (texts) => {
     const found: Answer[] = [];
     const lines = readLines(new Blob([texts.join('\n')]).stream().getReader(), maxLineBytes);
     const sender = new Sender(lines, (_, answer) => found.push(answer));
@@ -245,7 +244,7 @@ async function resolveFailed(
     return found;
   });
   if (answers.size === 0) return finished;
-  const known = failed.map((line) => ({ ...line, ...answers.get(line.line), line: line.line }));
+  const known = failures.read().map((line) => ({ ...line, ...answers.get(line.line), line: line.line }));
   failures.replace(known.filter(({ outcome }) => outcome === undefined));
   recount(known.filter(({ outcome }) => outcome !== undefined));
   return finished;

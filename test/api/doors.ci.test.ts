@@ -225,24 +225,42 @@ test('a variant that the API refuses holds its plan, also in a dry run', async (
   expect(await org.readDeductibles(0)).toEqual([1000, 1000, 1000]);
 });
 
-test('without --replace, a plan is added whole or not at all, as its dry run says', async () => {
-  const org = await openOrg([start]);
-  const objectId = `${org.name}:${toId(1, '03')}:2027`;
+/** Gives a variant's ID to a child of another plan, which only the API knows. */
+async function takeId(org, number) {
+  const objectId = `${org.name}:${toId(number, '03')}:2027`;
   const [{ plan }] = await org.read(0);
-  // Only the API knows that another plan has this ID.
   await org.me.plans.create({
     ...plan,
     objectId: unique(),
     planCostShares: { ...plan.planCostShares, objectId },
     benefits: [],
   });
+}
+
+async function readStatuses(org) {
+  const failed = await Bun.file(join(org.folder, 'plans.csv.failed.ndjson')).text();
+  return failed.match(/(?<=^{"line":\d+,"status":)\d+/gm).join();
+}
+
+test('plans that one transaction refuses for different reasons stay whole, each with its own status', async () => {
+  const org = await openOrg([start]);
+  await takeId(org, 1);
+  const proxy = startProxy(async (path) => {
+    if (path === '/v1/transactions') await org.addNote(0, '03');
+  });
+  await org.run(toTables([raised, raised]), ['--replace'], proxy);
+  expect(await readStatuses(org)).toBe('412,412,412,409,409,409');
+});
+
+test('without --replace, a plan is added whole or not at all, as its dry run says', async () => {
+  const org = await openOrg([start]);
+  await takeId(org, 1);
   const tables = toTables(Array(20).fill(start));
   tables['plans.csv'] = tables['plans.csv'].replace(`${toId(2, '01')},HMO`, `$&${'H'.repeat(5_000)}`);
   expect((await org.run(tables, ['--dry-run'])).output).toMatch(/51 new .* 4 kept .* 2 invalid/);
   const { code, errors } = await org.run(tables, []);
   expect([code, errors]).toEqual([1, expect.stringMatching(/3 unchanged +6 failed +51 created/)]);
-  const failed = await Bun.file(join(org.folder, 'plans.csv.failed.ndjson')).text();
-  expect(failed.match(/(?<=^{"line":\d+,"status":)\d+/gm).join()).toBe('409,409,409,422,422,422');
+  expect(await readStatuses(org)).toBe('409,409,409,422,422,422');
 });
 
 test('without --replace, a stored variant with other values holds the missing ones', async () => {
