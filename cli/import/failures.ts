@@ -57,10 +57,10 @@ export class Failures {
       .flatMap((line) => (line === '' ? [] : [JSON.parse(line) as FailedLine]));
   }
 
-  /** Reads the lines that may be sent again one by one. Variants of a table that have failed together may not. */
-  readSeparate(): readonly FailedLine[] {
-    if (!this.#isTable) return this.read();
-    const plans = groupBy(this.read(), ({ text }) => text && withoutVariant(readId(text)));
+  /** Returns the lines that may be sent again one by one. Variants of a table that have failed together may not. */
+  listSeparate(failed: readonly FailedLine[]): readonly FailedLine[] {
+    if (!this.#isTable) return failed;
+    const plans = groupBy(failed, ({ text }) => text && withoutVariant(readId(text)));
     return [...plans.values()].filter(({ length }) => length === 1).flat();
   }
 

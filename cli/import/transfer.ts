@@ -234,8 +234,9 @@ async function resolveFailed(
   { failures, recount, sender: first }: Transfer,
   connection: Connection,
 ): Promise<boolean> {
+  const failed = failures.read();
   let finished = true;
-  const answers = await resolveExchanges(failures.readSeparate(), async (texts) => {
+  const answers = await resolveExchanges(failures.listSeparate(failed), async (texts) => {
     const found: Answer[] = [];
     const lines = readLines(new Blob([texts.join('\n')]).stream().getReader(), maxLineBytes);
     const sender = new Sender(lines, (_, answer) => found.push(answer));
@@ -244,7 +245,7 @@ async function resolveFailed(
     return found;
   });
   if (answers.size === 0) return finished;
-  const known = failures.read().map((line) => ({ ...line, ...answers.get(line.line), line: line.line }));
+  const known = failed.map((line) => ({ ...line, ...answers.get(line.line), line: line.line }));
   failures.replace(known.filter(({ outcome }) => outcome === undefined));
   recount(known.filter(({ outcome }) => outcome !== undefined));
   return finished;
