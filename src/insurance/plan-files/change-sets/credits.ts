@@ -11,7 +11,7 @@ import {
   findCreditEffect,
   listAffectedMarkets,
 } from '../../rules/checks/credit-effect.ts';
-import type { PlanChange } from '../../rules/checks/plan-change.ts';
+import { listSides, type PlanChange } from '../../rules/checks/plan-change.ts';
 import { type MarketDeclaration, type MarketName, toMarketPath } from '../declarations.ts';
 import { readMarkets } from '../read-markets.ts';
 import { toPlanPath } from '../revisions.ts';
@@ -69,7 +69,7 @@ export async function readUndoEffect(
     return { before: stored.plan, after: (stops.at(-1) ?? stored).plan };
   });
   // Plans without rates have nothing to do with tax credits.
-  if (!changes.some(({ before, after }) => before?.premiums?.length || after?.premiums?.length))
+  if (!changes.flatMap(listSides).some(({ premiums }) => premiums?.length))
     return { mayChange: false, lines: [] };
   return await readCreditEffect(send, changes);
 }
