@@ -1,6 +1,6 @@
 import { appendFileSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { groupBy } from '../../src/lib/group-by.ts';
-import { withoutVariant } from '../../src/plan/id.ts';
+import { listVariantIds } from '../../src/plan/id.ts';
 import type { FailedLine } from './exchange.ts';
 import { findMaxPrinted } from './max-printed.ts';
 import { parsePlan } from './read-plans.ts';
@@ -60,7 +60,7 @@ export class Failures {
   /** Returns the lines that may be sent again one by one. Variants of a table that have failed together may not. */
   listSeparate(failed: readonly FailedLine[]): readonly FailedLine[] {
     if (!this.#isTable) return failed;
-    const plans = groupBy(failed, ({ text }) => text && withoutVariant(readId(text)));
+    const plans = groupBy(failed, ({ text }) => text && listVariantIds(readId(text)).join());
     return [...plans.values()].filter(({ length }) => length === 1).flat();
   }
 
