@@ -107,7 +107,12 @@ async function checkCopies(search: Search, indices: Indices, put: Put): Promise<
       return [{ part, problem, fix }];
     }
     const copies = Number(settings?.index?.number_of_replicas ?? 0) + 1;
-    if (copies === 1 && index !== search.names.history) {
+    if (copies === 1 && index === search.names.history) {
+      const more = { index: { number_of_replicas: Math.min(nodes - 1, 2) } };
+      const note = `${index} has no replicas, so a disk failure loses revisions. To add them: ${put(`${index}/_settings`, more)}`;
+      return [{ part, note }];
+    }
+    if (copies === 1) {
       const note = `${index} has no replicas, so losing a node interrupts searches. A new index gets them once it is filled.`;
       return [{ part, note }];
     }
