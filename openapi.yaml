@@ -2442,7 +2442,7 @@ components:
       description: >-
         A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same
         key and body returns the first response instead of writing again. Reusing the key with a different body
-        returns 422.
+        returns 422. Only an organization's latest 100,000 keys are kept.
       schema: { type: string, minLength: 1, maxLength: 255 }
       example: 8e03978e-40d5-43e8-bc93-6894a57f9324
     ChangeIdempotencyKey:
@@ -2451,7 +2451,8 @@ components:
       description: >-
         A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request
         with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a
-        different change to the plan, that change is made, and the first response is forgotten.
+        different change to the plan, that change is made, and the first response is forgotten. Only an organization's
+        latest 100,000 keys are kept.
       schema: { type: string }
       example: 8e03978e-40d5-43e8-bc93-6894a57f9324
     OnBehalfOf:

@@ -5199,12 +5199,12 @@ export interface components {
          */
         LastEventId: components["schemas"]["Position"];
         /**
-         * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same key and body returns the first response instead of writing again. Reusing the key with a different body returns 422.
+         * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same key and body returns the first response instead of writing again. Reusing the key with a different body returns 422. Only an organization's latest 100,000 keys are kept.
          * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
          */
         IdempotencyKey: string;
         /**
-         * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a different change to the plan, that change is made, and the first response is forgotten.
+         * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a different change to the plan, that change is made, and the first response is forgotten. Only an organization's latest 100,000 keys are kept.
          * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
          */
         ChangeIdempotencyKey: string;
@@ -5476,7 +5476,7 @@ export interface operations {
             };
             header?: {
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same key and body returns the first response instead of writing again. Reusing the key with a different body returns 422.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same key and body returns the first response instead of writing again. Reusing the key with a different body returns 422. Only an organization's latest 100,000 keys are kept.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
@@ -5895,7 +5895,7 @@ export interface operations {
                  */
                 "If-None-Match"?: components["parameters"]["IfNoneMatch"];
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a different change to the plan, that change is made, and the first response is forgotten.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a different change to the plan, that change is made, and the first response is forgotten. Only an organization's latest 100,000 keys are kept.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["ChangeIdempotencyKey"];
@@ -6041,7 +6041,7 @@ export interface operations {
                  */
                 "If-None-Match"?: components["parameters"]["IfNoneMatch"];
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a different change to the plan, that change is made, and the first response is forgotten.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a different change to the plan, that change is made, and the first response is forgotten. Only an organization's latest 100,000 keys are kept.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["ChangeIdempotencyKey"];
@@ -6112,7 +6112,7 @@ export interface operations {
                  */
                 "If-None-Match"?: components["parameters"]["IfNoneMatch"];
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a different change to the plan, that change is made, and the first response is forgotten.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a different change to the plan, that change is made, and the first response is forgotten. Only an organization's latest 100,000 keys are kept.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["ChangeIdempotencyKey"];
@@ -6345,7 +6345,7 @@ export interface operations {
                  */
                 "If-Match"?: components["parameters"]["IfMatch"];
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a different change to the plan, that change is made, and the first response is forgotten.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, repeating the request with the same key and preconditions returns the first response and changes nothing. If you reuse the key for a different change to the plan, that change is made, and the first response is forgotten. Only an organization's latest 100,000 keys are kept.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["ChangeIdempotencyKey"];
@@ -6538,7 +6538,7 @@ export interface operations {
             };
             header?: {
                 /**
-                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same key and body returns the first response instead of writing again. Reusing the key with a different body returns 422.
+                 * @description A unique value, such as a UUID, that makes it safe to retry the request. For 24 hours, a request with the same key and body returns the first response instead of writing again. Reusing the key with a different body returns 422. Only an organization's latest 100,000 keys are kept.
                  * @example 8e03978e-40d5-43e8-bc93-6894a57f9324
                  */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];

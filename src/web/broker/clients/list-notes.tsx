@@ -49,7 +49,7 @@ export function StorageFault({ open }: Props) {
 export function KeepQuestion({ open }: Props) {
   if (open.isKept || open.fault !== undefined) return null;
   return (
-    <Note text="This list is gone when you close this tab. If you keep it, anyone who uses this browser can see it.">
+    <Note text="This list is gone when you close this tab or sign out. If you keep it, anyone who uses this browser can see it.">
       <Action text="Keep it in this browser" onClick={() => open.change((list) => list, true)} />
     </Note>
   );
