@@ -97,6 +97,9 @@ export function derive(random: Random, schemaName: string, ids: readonly string[
     const made = Object.fromEntries(
       chooseProperties(schema).map(([name, each]) => [name, make(each, depth + 1)]),
     );
+    // If the prefix is the whole text, Elasticsearch 7 finds no longer ones, and later versions do (LUCENE-9365).
+    if (made.prefix_length > 0)
+      made.prefix_length = Math.min(made.prefix_length, String(made.value ?? made.query).length - 1);
     // Otherwise, half of all histograms would be refused.
     return made.min > made.max ? { min: made.max, max: made.min } : made;
   }

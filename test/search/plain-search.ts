@@ -116,8 +116,9 @@ const clauses = {
   bool(object, { must = [], filter = [], should = [], must_not = [], minimum_should_match = 0 }) {
     const judge = (...lists) => lists.flat().map((query) => matches(object, query));
     const [required, optional, forbidden] = [judge(must, filter), judge(should), judge(must_not)];
-    if (required.length + optional.length + forbidden.length === 0) return true;
-    const least = Math.max(minimum_should_match, Number(required.length === 0 && optional.length > 0));
+    // Here, Elasticsearch ignores `minimum_should_match`.
+    if (required.length + optional.length === 0) return !forbidden.includes(true);
+    const least = Math.max(minimum_should_match, Number(required.length === 0));
     return required.every(Boolean) && !forbidden.includes(true) && optional.filter(Boolean).length >= least;
   },
 };
@@ -206,9 +207,11 @@ const groupings = {
     return { buckets };
   },
   terms(objects, { field, size = 10, missing, order = {} }, toBucket) {
+    // A year stands for its first day.
+    const absent = isDate(field) && typeof missing === 'number' ? `${missing}-01-01` : missing;
     const pairs = objects.flatMap((object) => {
       const values = readValues(object, field);
-      return (values.length > 0 || missing === undefined ? values : [missing]).map((key) => [key, object]);
+      return (values.length > 0 || missing === undefined ? values : [absent]).map((key) => [key, object]);
     });
     const all = [...Map.groupBy(pairs, ([key]) => key)].toSorted(
       ([a, ofA], [b, ofB]) =>
