@@ -5,6 +5,7 @@ import { createPlans } from '../support/searchable.ts';
 import { amounts, days, derive, texts, toAmerican } from './contract-searches.ts';
 import { makeOrg } from './own-org.ts';
 import { aggregate, listObjects, matches, sortObjects } from './plain-search.ts';
+import { repeatIfLate } from './repeat-if-late.ts';
 
 const isComplete = process.env['PLANBASE_TEST_EVERYTHING'] === '1';
 const searches = isComplete ? 4_000 : 250;
@@ -54,7 +55,7 @@ const ids = objects.map(({ objectId }) => objectId);
 async function check({ query = { match_all: {} }, ...options }) {
   // Naming benefits makes them hits like all other objects.
   const request = { ...options, query: { bool: { must: query, should: { term: { relation: 'benefit' } } } } };
-  const response = await call('POST', '/v1/search', { headers, body: request });
+  const response = await repeatIfLate(() => call('POST', '/v1/search', { headers, body: request }));
   const answer = await response.json();
   const shown = JSON.stringify({ query, ...options });
   expect(response.status, shown).toBeOneOf([200, 400, 422]);

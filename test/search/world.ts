@@ -8,6 +8,7 @@ import { api, token, until } from '../support/planbase.ts';
 import { listIds, type Plan } from '../support/plans.ts';
 import type { Vocabulary } from './generated-requests.ts';
 import { randomPlan, words } from './plans.ts';
+import { repeatIfLate } from './repeat-if-late.ts';
 
 export type SearchResult = components['schemas']['SearchResult'];
 
@@ -119,7 +120,7 @@ export function searchWith(
 
 /** Searches with a token. Throws unless the response is 200 and complete. */
 export async function toResult(bearer: string, body: unknown): Promise<SearchResult> {
-  const response = await searchWith(bearer, body);
+  const response = await repeatIfLate(() => searchWith(bearer, body));
   const text = await response.text();
   if (response.status !== 200) throw new Error(`${response.status}: ${text}\n${JSON.stringify(body)}`);
   const result = JSON.parse(text) as SearchResult;

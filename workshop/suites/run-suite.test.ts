@@ -20,7 +20,7 @@ function run({ command, ...suite }: Some, signal = never) {
   const whole = { name: 'some', runs: { command }, budgetS: 20, needsEngines: false, lane, ...suite };
   return runSuite(
     { suite: whole, files: [], isExtra: false },
-    { root: folder, folder, env: process.env, signal },
+    { root: folder, folder, env: { PATH: process.env['PATH'] }, signal },
   );
 }
 

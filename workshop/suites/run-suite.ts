@@ -30,6 +30,8 @@ export interface SuiteSurroundings {
 const killGraceMs = 1_000;
 /** A suite that takes this many times its budget hangs: no machine is that slow. */
 const hangsAfterBudgets = 10;
+/** The budgets are for samples, and `--all` takes every case. */
+const hangsAfterBudgetsInAll = 40;
 
 /** Runs one suite. Resolves when all its processes have ended. */
 export async function runSuite(chosen: Chosen, surroundings: SuiteSurroundings): Promise<SuiteResult> {
@@ -38,7 +40,9 @@ export async function runSuite(chosen: Chosen, surroundings: SuiteSurroundings):
   const begin = performance.now();
   const report = join(folder, `${suite.name}.junit.xml`);
   rmSync(report, { force: true });
-  const [program = '', ...args] = makeCommand(chosen, report, surroundings.name);
+  const budgets = env['PLANBASE_TEST_EVERYTHING'] === '1' ? hangsAfterBudgetsInAll : hangsAfterBudgets;
+  const limitMs = suite.budgetS * 1_000 * budgets;
+  const [program = '', ...args] = makeCommand(chosen, report, limitMs, surroundings.name);
   const output = surroundings.output === undefined ? 'inherit' : openSync(surroundings.output, 'w');
   // End the suite with this process, because the next run may use the same instance.
   const endsWithParent = Bun.which('setpriv') === null ? [] : ['setpriv', '--pdeathsig', 'KILL', '--'];
@@ -51,7 +55,6 @@ export async function runSuite(chosen: Chosen, surroundings: SuiteSurroundings):
   });
   if (typeof output === 'number') closeSync(output);
   const leader = identify(child.pid);
-  const limitMs = suite.budgetS * 1_000 * hangsAfterBudgets;
   /** Why the suite must be stopped; undefined if it has ended by itself. */
   const stopped = await Promise.race([
     child.exited.then(() => undefined),
@@ -70,10 +73,15 @@ export async function runSuite(chosen: Chosen, surroundings: SuiteSurroundings):
   return { ...outcome, tookMs };
 }
 
-function makeCommand({ suite, files }: Chosen, report: string, name: string | undefined): readonly string[] {
+function makeCommand(
+  { suite, files }: Chosen,
+  report: string,
+  limitMs: number,
+  name: string | undefined,
+): readonly string[] {
   if ('command' in suite.runs) return suite.runs.command;
   // Only to name a test that hangs, before the suite is stopped: slowness must not fail a test.
-  const timeout = ['--timeout', `${(suite.budgetS * 1_000 * hangsAfterBudgets) / 2}`];
+  const timeout = ['--timeout', `${limitMs / 2}`];
   const reporting = ['--reporter=junit', `--reporter-outfile=${report}`];
   const filter = name === undefined ? [] : ['-t', RegExp.escape(name)];
   const named = ['--path-ignore-patterns=none', ...files.map((file) => `./${file}`)];
