@@ -3,6 +3,7 @@ import { runCommand } from '../support/command.ts';
 import { openStack } from '../support/stack.ts';
 import { expectChangeSets, hasChangeSets } from './change-sets.ts';
 import { request } from './checks.ts';
+import { expectFacts, hasFacts } from './facts.ts';
 import { expectImported, toId } from './imported-market.ts';
 import { importOrg, toFormerPlan } from './imports.ts';
 import type { Release } from './releases.ts';
@@ -37,4 +38,5 @@ export async function expectRestoredMarket(release: Release): Promise<void> {
   if (!hasChangeSets(release.commit)) return;
   await Promise.all([stack.start('relay'), stack.start('history-consumer')]);
   await expectChangeSets(api.url);
+  if (hasFacts(release.commit)) await expectFacts(api.url);
 }

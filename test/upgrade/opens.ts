@@ -13,6 +13,7 @@ import {
   request,
   untilComplete,
 } from './checks.ts';
+import { expectFacts, hasFacts } from './facts.ts';
 import type { Release } from './releases.ts';
 import { type RecordedStore, restore } from './store.ts';
 
@@ -66,6 +67,7 @@ export async function expectOpens({ commit, format, file }: Release): Promise<vo
   if (format >= 3) await expectPremium(url);
   await expectRestorableBackup(store);
   if (hasChangeSets(commit)) await expectChangeSets(url);
+  if (hasFacts(commit)) await expectFacts(url);
 
   for (const { plan, revision, body } of latest(store).filter(({ body }) => body !== '')) {
     const headers = {

@@ -1,6 +1,6 @@
 import { plan } from './plan.ts';
 
-type Send = (method: string, path: string, body?: object, headers?: object) => Promise<Response>;
+export type Send = (method: string, path: string, body?: object, headers?: object) => Promise<Response>;
 
 const put = (objectId: string, more = {}, revision = 0) => ({
   action: 'put',

@@ -5,6 +5,7 @@ import { checkOut } from '../check-out.ts';
 import { drugFiles, importOrg, listImports } from '../imports.ts';
 import type { Change, Line } from '../store.ts';
 import { pendingTransaction, writeChangeSets } from './change-sets.ts';
+import { withWriterName, writeFacts } from './facts.ts';
 import { plan } from './plan.ts';
 
 const consumers = ['search-consumer-1', 'search-consumer-2', 'history-consumer'];
@@ -44,23 +45,29 @@ const premiums = [
 /**
  * Writes a small store with a release's own `./dev`, and records its backup and what Redis and Elasticsearch contain.
  * It has every operation, trimmed and pending changes, removed and moved objects, deleted plans, idempotency keys,
- * transactions, change sets, market declarations, drug lists and names, and a dead letter of each projection.
+ * transactions, change sets, marks, writers' names, market declarations, drug lists and names, and a dead letter of each
+ * projection.
  */
 export async function recordStore(commit: string, file: string, backup: string): Promise<void> {
-  const { dev } = checkOut(commit, env);
+  const checkout = checkOut(commit, env);
+  const { dev } = checkout;
   // An interrupted attempt leaves both behind.
   dev('down', '--purge');
   rmSync(backup, { recursive: true, force: true });
   try {
     dev('up', '--detach');
-    const lines = await record(commit, dev, backup);
+    const lines = await record(commit, checkout, backup);
     await Bun.write(file, Bun.gzipSync(lines.map((line) => `${JSON.stringify(line)}\n`).join('')));
   } finally {
     dev('down', '--purge');
   }
 }
 
-async function record(commit: string, dev: (...args: string[]) => string, backup: string): Promise<Line[]> {
+async function record(
+  commit: string,
+  { dev, folder }: ReturnType<typeof checkOut>,
+  backup: string,
+): Promise<Line[]> {
   const addresses = new Map(
     dev('env')
       .split('\n')
@@ -143,6 +150,7 @@ async function record(commit: string, dev: (...args: string[]) => string, backup
   };
   await create(withBenefits);
   await writeChangeSets(send, settled);
+  await writeFacts(send, await withWriterName(dev('token'), folder));
 
   // Only the API receives an import's market declarations, so `import --out` cannot record them.
   for (const { files } of listImports(commit)) dev('import', ...files, '--org', importOrg);
