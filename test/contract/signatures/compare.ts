@@ -10,6 +10,8 @@ interface Rules {
   readonly given: Readonly<Record<string, readonly string[]>>;
   /** Modules of which only the names are compared. Released signatures use today's types from them. */
   readonly current: readonly string[];
+  /** Chooses the exports to compare. Default: all. */
+  readonly isPromised?: (module: string, name: string) => boolean;
 }
 
 const helpers = `
@@ -66,6 +68,7 @@ export function findBreaks(
     const prepared = prepareModule(text, target, rules.given[module] ?? []);
     write(`released/${path}`, isCurrent ? `export * from '${target}';` : prepared.text);
     for (const { name, kind } of prepared.exported) {
+      if (rules.isPromised?.(module, name) === false) continue;
       const alias = `${name}$${lines.length}`;
       const check = checks[isCurrent ? 'name' : kind](`import('./released/${module}').${name}`, alias);
       const code = `import type { ${name} as ${alias} } from '${target}'; ${check}`;
