@@ -1,4 +1,4 @@
-/** Programs can import any file of a released package. If a test fails after a move, see compat/README.md. */
+/** Programs can import any file of the releases up to 1.2.0. If a test fails after a move, see compat/README.md. */
 import { describe, expect, test } from 'bun:test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -33,12 +33,19 @@ const lost = {
   'src/web/ui/worker/writes.ts': ['Saving', 'Writes'],
 };
 
+/** The patterns for the folders of 1.0.0 also lead to each file that a later release has added to those folders. */
+const withShortPath = (path: string) =>
+  /^src\/insurance\/.+\/.+\.ts$/.test(path)
+    ? [path, path.replace('insurance/rules/', 'plan/').replace('insurance/', '')]
+    : [path];
+
 const readPackage = (commit: string) =>
   readFileSync(join(root, `contracts/released/${commit}.txt`), 'utf8')
     .trim()
     .split('\n')
     .map((line) => line.split(' '))
-    .filter(([path]) => !isBundle(path));
+    .filter(([path]) => !isBundle(path))
+    .flatMap(([path, ...names]) => withShortPath(path).map((each) => [each, ...names]));
 
 const listSpellings = (path: string) =>
   /(?<!\.d)\.tsx?$/.test(path) ? ['', '.js'].map((extension) => path.replace(/\.tsx?$/, extension)) : [];
