@@ -37,6 +37,8 @@ const app = new Elysia({ strictPath: true, handler: { standardHostname: false } 
   })
   .onAfterResponse(({ set }) => void seen.answered.push(set.status))
   .onError(({ error }) => void seen.errors.push(String(error)))
+  .get('/v1/me', () => 'own')
+  .get('/v1/pipeline/:part', () => 'own')
   .use(createRoutes(handlers, undefined, options))
   .get('/own', () => 'own')
   .get('/own/broken', () => {
@@ -92,6 +94,11 @@ test('the embedder sees errors of the routes', async () => {
   await send('GET', '/metrics');
   expect(seen.errors).toEqual(['Error: a secret of ours']);
 });
+
+test.each(['/v1/me', '/v1/pipeline/consumers'])(
+  'an optional operation without a handler leaves %s to the embedder',
+  async (path) => expect(await (await send('GET', path)).text()).toBe('own'),
+);
 
 test("the embedder's own routes and errors stay unchanged", async () => {
   expect(await (await send('GET', '/own')).text()).toBe('own');

@@ -13,7 +13,7 @@ export function createRoutes<Context>(
 ) {
   // The protocol layer answers for a missing handler.
   const answer = bindHandlers(handlers as AllHandlers<Context>, context);
-  return new Elysia({ strictPath: true })
+  const routes0 = new Elysia({ strictPath: true })
     .use(protocol(options))
     .get('/v1/plans', answer('listPlans'), {
       operation: { id: 'listPlans', path: '/v1/plans', answers: answers.listPlans, publicExcept: [] },
@@ -163,20 +163,6 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: {
         path: '/v1/plans/{objectId}/revisions/{revision}',
-        allow: 'GET, HEAD, OPTIONS',
-        accepts: {},
-      },
-    })
-    .get('/v1/plans/:objectId/revisions/:revision/base', answer('getBase'), {
-      operation: { id: 'getBase', path: '/v1/plans/{objectId}/revisions/{revision}/base', answers: answers.getBase },
-      scopes: ['plans:read'],
-      produces: ['application/json'],
-      parameters: inputs.getBaseInput.parameters,
-    })
-    .all('/v1/plans/:objectId/revisions/:revision/base', () => undefined, {
-      parse: 'none',
-      methods: {
-        path: '/v1/plans/{objectId}/revisions/{revision}/base',
         allow: 'GET, HEAD, OPTIONS',
         accepts: {},
       },
@@ -374,16 +360,6 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: { path: '/v1/pipeline', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     })
-    .get('/v1/pipeline/consumers', answer('getConsumers'), {
-      operation: { id: 'getConsumers', path: '/v1/pipeline/consumers', answers: answers.getConsumers },
-      scopes: ['plans:admin'],
-      produces: ['application/json'],
-      parameters: inputs.getConsumersInput.parameters,
-    })
-    .all('/v1/pipeline/consumers', () => undefined, {
-      parse: 'none',
-      methods: { path: '/v1/pipeline/consumers', allow: 'GET, HEAD, OPTIONS', accepts: {} },
-    })
     .get('/v1/dead-letters', answer('listDeadLetters'), {
       operation: { id: 'listDeadLetters', path: '/v1/dead-letters', answers: answers.listDeadLetters },
       scopes: ['plans:admin'],
@@ -476,25 +452,6 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: { path: '/v1/exports', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     })
-    .get('/v1/me', answer('getMe'), {
-      operation: { id: 'getMe', path: '/v1/me', answers: answers.getMe },
-      scopes: [],
-      produces: ['application/json'],
-      parameters: inputs.getMeInput.parameters,
-    })
-    .all('/v1/me', () => undefined, {
-      parse: 'none',
-      methods: { path: '/v1/me', allow: 'GET, HEAD, OPTIONS', accepts: {} },
-    })
-    .get('/v1/sign-in', answer('getSignIn'), {
-      operation: { id: 'getSignIn', path: '/v1/sign-in', answers: answers.getSignIn },
-      produces: ['application/json'],
-      parameters: inputs.getSignInInput.parameters,
-    })
-    .all('/v1/sign-in', () => undefined, {
-      parse: 'none',
-      methods: { path: '/v1/sign-in', allow: 'GET, HEAD, OPTIONS', accepts: {} },
-    })
     .get('/livez', answer('getLiveness'), {
       operation: { id: 'getLiveness', path: '/livez', answers: answers.getLiveness },
       produces: ['application/json'],
@@ -522,4 +479,64 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: { path: '/metrics', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     });
+  const routes1 = addIf(handlers.getBase !== undefined, routes0, (routes) => routes
+    .get('/v1/plans/:objectId/revisions/:revision/base', answer('getBase'), {
+      operation: { id: 'getBase', path: '/v1/plans/{objectId}/revisions/{revision}/base', answers: answers.getBase },
+      scopes: ['plans:read'],
+      produces: ['application/json'],
+      parameters: inputs.getBaseInput.parameters,
+    }));
+  const routes2 = addIf(handlers.getBase !== undefined, routes1, (routes) => routes
+    .all('/v1/plans/:objectId/revisions/:revision/base', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/plans/{objectId}/revisions/{revision}/base',
+        allow: 'GET, HEAD, OPTIONS',
+        accepts: {},
+      },
+    }));
+  const routes3 = addIf(handlers.getConsumers !== undefined, routes2, (routes) => routes
+    .get('/v1/pipeline/consumers', answer('getConsumers'), {
+      operation: { id: 'getConsumers', path: '/v1/pipeline/consumers', answers: answers.getConsumers },
+      scopes: ['plans:admin'],
+      produces: ['application/json'],
+      parameters: inputs.getConsumersInput.parameters,
+    }));
+  const routes4 = addIf(handlers.getConsumers !== undefined, routes3, (routes) => routes
+    .all('/v1/pipeline/consumers', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/pipeline/consumers', allow: 'GET, HEAD, OPTIONS', accepts: {} },
+    }));
+  const routes5 = addIf(handlers.getMe !== undefined, routes4, (routes) => routes
+    .get('/v1/me', answer('getMe'), {
+      operation: { id: 'getMe', path: '/v1/me', answers: answers.getMe },
+      scopes: [],
+      produces: ['application/json'],
+      parameters: inputs.getMeInput.parameters,
+    }));
+  const routes6 = addIf(handlers.getMe !== undefined, routes5, (routes) => routes
+    .all('/v1/me', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/me', allow: 'GET, HEAD, OPTIONS', accepts: {} },
+    }));
+  const routes7 = addIf(handlers.getSignIn !== undefined, routes6, (routes) => routes
+    .get('/v1/sign-in', answer('getSignIn'), {
+      operation: { id: 'getSignIn', path: '/v1/sign-in', answers: answers.getSignIn },
+      produces: ['application/json'],
+      parameters: inputs.getSignInInput.parameters,
+    }));
+  const routes8 = addIf(handlers.getSignIn !== undefined, routes7, (routes) => routes
+    .all('/v1/sign-in', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/sign-in', allow: 'GET, HEAD, OPTIONS', accepts: {} },
+    }));
+  return routes8;
+}
+
+/**
+ * Leaves out an optional operation that has no handler, so that it cannot hide a route that the app had before the
+ * contract gained the operation. The type has the route in either case, as it has the others without a handler.
+ */
+function addIf<Before, After>(hasHandler: boolean, routes: Before, add: (routes: Before) => After): After {
+  return hasHandler ? add(routes) : (routes as unknown as After);
 }
