@@ -1444,12 +1444,20 @@ paths:
           in: query
           description: Whether to include `optionalPlans`.
           schema: { type: boolean, default: false }
+        - name: Change-Token
+          in: header
+          description: >-
+            The last `Change-Token` that you received. The response's token is then at least as new, so it still covers
+            your writes. A value that is no token is ignored.
+          schema: { type: string, maxLength: 65536 }
       responses:
         '200':
           description: The declaration.
           headers:
             Change-Token:
-              description: Changes whenever the organization declares anything. It is not a position in the change feed.
+              description: >-
+                Changes whenever the organization declares anything. If the request has a newer token, it is that one.
+                It is not a position in the change feed.
               schema: { $ref: '#/components/schemas/Position' }
           content:
             application/json:

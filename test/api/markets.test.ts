@@ -24,3 +24,15 @@ test('each list of a declaration is set and removed alone, and only by its organ
   await declare({ zipCodes: [] });
   expect((await call('GET', path, { headers })).status).toBe(404);
 });
+
+test("a declaration is read with the newer of its own Change-Token and the request's", async () => {
+  const headers = await authorize({ org: `${crypto.randomUUID()}.example` });
+  const body = { benchmarkPlans: [{ kind: 'silver', objectIds: ['a'] }] };
+  const declared = (await call('PATCH', path, { headers, body })).headers.get('change-token');
+  const readWith = async (token: string) =>
+    (await call('GET', path, { headers: { ...headers, 'change-token': token } })).headers.get('change-token');
+  const newer = `${Number(declared) + 1}`;
+  expect(await readWith(newer)).toBe(newer);
+  // Released versions ignore the header here, whatever its value.
+  for (const other of ['9', '', 'no token', '1e99']) expect(await readWith(other)).toBe(declared);
+});

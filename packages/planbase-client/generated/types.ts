@@ -6794,7 +6794,10 @@ export interface operations {
                 /** @description Whether to include `optionalPlans`. */
                 hasOptionalPlans?: boolean;
             };
-            header?: never;
+            header?: {
+                /** @description The last `Change-Token` that you received. The response's token is then at least as new, so it still covers your writes. A value that is no token is ignored. */
+                "Change-Token"?: string;
+            };
             path: {
                 /** @description The state's postal code. */
                 state: components["schemas"]["State"];
@@ -6811,7 +6814,7 @@ export interface operations {
             /** @description The declaration. */
             200: {
                 headers: {
-                    /** @description Changes whenever the organization declares anything. It is not a position in the change feed. */
+                    /** @description Changes whenever the organization declares anything. If the request has a newer token, it is that one. It is not a position in the change feed. */
                     "Change-Token"?: components["schemas"]["Position"];
                     [name: string]: unknown;
                 };

@@ -2,11 +2,12 @@ import { problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import { readDeclaration, readMarketState, writeDeclaration } from '../../store/markets.ts';
 import { chooseOrg } from '../choose-org.ts';
+import { revisionForm } from '../revision-names.ts';
 import type { DataContext } from './context.ts';
 
 /** `GET` and `HEAD /v1/markets/{state}/{planYear}` */
 export const getMarket: Handlers<DataContext>['getMarket'] = async (
-  { params, query, principal },
+  { params, query, headers, principal },
   context,
 ) => {
   const org = chooseOrg(context, principal, query.org);
@@ -16,7 +17,10 @@ export const getMarket: Handlers<DataContext>['getMarket'] = async (
   if (Object.keys(body).length === 0)
     return problem('not-found', { detail: 'Nothing is declared for this state and plan year.' });
   const { declarations } = await readMarketState(context.store, org);
-  return { status: 200, headers: { 'change-token': `${declarations}` }, body };
+  // Many clients send back the last token that they received. With an older one, they would miss their own writes.
+  const sent = headers['change-token'] ?? '';
+  const token = revisionForm.test(sent) && Number(sent) > Number(declarations) ? sent : `${declarations}`;
+  return { status: 200, headers: { 'change-token': token }, body };
 };
 
 /** `PATCH /v1/markets/{state}/{planYear}` */

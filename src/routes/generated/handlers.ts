@@ -259,7 +259,7 @@ export interface Requests {
   getMarket: {
     readonly params: { readonly state: operations['getMarket']['parameters']['path']['state']; readonly planYear: operations['getMarket']['parameters']['path']['planYear']; };
     readonly query: { readonly org?: NonNullable<NonNullable<operations['getMarket']['parameters']['query']>['org']>; readonly hasOptionalPlans: NonNullable<NonNullable<operations['getMarket']['parameters']['query']>['hasOptionalPlans']>; };
-    readonly headers: Readonly<Record<never, never>>;
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['getMarket']['parameters']['header']>['Change-Token']>; };
     readonly body: undefined;
     readonly principal: Principal;
     /** A W3C traceparent. */

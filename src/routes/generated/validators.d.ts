@@ -37,6 +37,7 @@ export declare const checkFindings: Check;
 export declare const checkGetDrugNames200ContentEncoding: Check;
 export declare const checkGetDrugNamesHeaderAcceptEncoding: Check;
 export declare const checkGetManifestQueryLimit: Check;
+export declare const checkGetMarketHeaderChangeToken: Check;
 export declare const checkGetMarketPathPlanYear: Check;
 export declare const checkGetPlanQueryAsOf: Check;
 export declare const checkGroupQuote: Check;
