@@ -1,5 +1,6 @@
 import { afterAll, expect, test } from 'bun:test';
 import { openSearch } from '../../src/es/client.ts';
+import { sendSearch } from '../../src/es/cost/send-search.ts';
 import { planClauses } from '../../src/es/lists/plan-filter.ts';
 import { searchDocuments } from '../../src/es/search-documents.ts';
 import { Compilation } from '../../src/handlers/search/compilation.ts';
@@ -115,4 +116,31 @@ test.each(['/v1/plans?q=', '/v1/suggestions?prefix='])('%s has the same bound', 
     400,
     expect.stringContaining('SEARCH_BYTES'),
   ]);
+});
+
+test('a late page is answered if there are few hits to skip, however long their names could be', async () => {
+  const answer = await search({ from: 9_900, sort: ['name.keyword', 'name.keyword', 'name.keyword'] });
+  expect(await answer.json()).toMatchObject({ hits: [], total: { value: 6 } });
+});
+
+test('a search that could exceed the budget runs alone, unless the buckets that it really fills exceed it', async () => {
+  const maxBytes = 100_000;
+  const turns = [];
+  const take = async (_owner, bytes) => () => turns.push(bytes > maxBytes ? 'alone' : 'shared');
+  const limited = Object.assign(openSearch([elasticsearch], 60_000), {
+    budget: { maxBytes, take },
+    shards: 3,
+  });
+  const countBy = (field: string) => {
+    const aggs = {
+      first: { terms: { field, size: 1 }, aggs: { count: { cardinality: { field: 'copay' } } } },
+    };
+    const request = { index: limited.names.plans, size: 0, query: { term: { _org: org } }, aggs };
+    return sendSearch(limited, request, { owner: org, signal: new AbortController().signal });
+  };
+  expect((await countBy('_org')).aggregations.first.buckets).toMatchObject([{ count: { value: 1 } }]);
+  // The result would have one bucket, too, but the shards fill seven.
+  await expect(countBy('objectId')).rejects.toThrow('SEARCH_BYTES');
+  expect(turns).toEqual(['alone', 'alone']);
+  await limited.close();
 });

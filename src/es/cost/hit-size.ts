@@ -21,17 +21,21 @@ const sortValueBytes = 300;
 
 /** Returns the maximum size of a hit or an inner hit with these options, in bytes. */
 export function measureHit({ sort = [], highlight, _source: source }: HitOptions): number {
-  const names = countNames(sort) + (source === false ? 0 : 1);
+  const names = listNameFields(sort).length + (source === false ? 0 : 1);
   return otherBytes + names * nameBytes + (highlight === undefined ? 0 : measureHighlight(highlight));
 }
 
 /** Returns the maximum size of a skipped hit, of which Elasticsearch keeps only the sort values. */
-export const measureSort = (sort: Sort = []): number =>
-  [sort].flat().length * sortValueBytes + countNames(sort) * nameBytes;
+export function measureSort(sort: Sort = []): number {
+  // A document has only one of the names, but keeps it again each time that the sort repeats that field.
+  const byField = Map.groupBy(listNameFields(sort), (field) => field);
+  const names = Math.max(0, ...byField.values().map(({ length }) => length));
+  return [sort].flat().length * sortValueBytes + names * nameBytes;
+}
 
-function countNames(sort: Sort): number {
+function listNameFields(sort: Sort): string[] {
   const fields = [sort].flat().flatMap((each) => (typeof each === 'string' ? [each] : Object.keys(each)));
-  return fields.filter((field) => field.endsWith('.keyword')).length;
+  return fields.filter((field) => field.endsWith('.keyword'));
 }
 
 /** In Chinese, each character is a word, and gets its own pair of tags. */

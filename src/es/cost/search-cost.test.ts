@@ -66,6 +66,13 @@ test('a sort by the amounts of children is not slow, but its patterns count', ()
   expect(measureSearch(toSort(wildcard), 3).isSlow).toBe(true);
 });
 
+test('a skipped hit has one of the two names, as often as the sort repeats it', () => {
+  const measure = (...sort) => measureSearch({ from: 9_900, size: 0, sort }, 1).neededBytes;
+  const withOneName = measure('name.keyword', 'copay');
+  expect(measure('name.keyword', 'planName.keyword')).toBe(withOneName);
+  expect(measure('name.keyword', 'name.keyword')).toBeGreaterThan(withOneName);
+});
+
 test('a fuzzy word becomes slow when it is built again for each inner hit', () => {
   const fuzzy = { fuzzy: { name: 'physical' } };
   expect(measureSearch({ query: join(fuzzy) }, 1).isSlow).toBe(false);

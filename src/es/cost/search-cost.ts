@@ -28,7 +28,7 @@ const cacheableBytes = 200_000;
 /** A bucket's or a metric's result, on the shard and again on the node that was asked. */
 const resultBytes = 200;
 /** `percentiles` and `cardinality` keep a sample of the values for each bucket. */
-const sampleBytes = 32_000;
+export const sampleBytes = 32_000;
 
 /** Hits are in memory as objects, and as the bytes that are sent. */
 const hitCopies = 2;
@@ -75,14 +75,17 @@ function measureInnerHits(query: Query, hits: number): { bytes: number; searches
   return sum;
 }
 
+/** Returns how many buckets each shard fills: `shard_size`, or Elasticsearch's default for it. */
+export const countShardBuckets = ({ size = 10, shard_size }: estypes.AggregationsTermsAggregation): number =>
+  shard_size ?? Math.floor(1.5 * size + 10);
+
 /** Adds their filters to `queries`. @param within the number of buckets that contain them on a shard */
 function measureAggregations(all: Record<string, Aggregation>, within: number, queries: QueryCost): number {
   let bytes = 0;
   for (const aggregation of Object.values(all)) {
     const { terms, range, filter, filters, percentiles, cardinality, aggs = {} } = aggregation;
     for (const clause of [filter, ...Object.values(filters?.filters ?? {})]) if (clause) queries.add(clause);
-    // The default of `shard_size`.
-    const buckets = within * (terms ? 1.5 * (terms.size ?? 10) + 10 : (range?.ranges?.length ?? 1));
+    const buckets = within * (terms ? countShardBuckets(terms) : (range?.ranges?.length ?? 1));
     bytes += buckets * (percentiles || cardinality ? sampleBytes : resultBytes);
     bytes += measureAggregations(aggs, buckets, queries);
   }

@@ -2,6 +2,7 @@ import { errors, type estypes } from '@elastic/elasticsearch';
 import { Failure } from '../../lib/failure.ts';
 import type { Search } from '../client.ts';
 import { measureSearch } from './search-cost.ts';
+import { measureByTrial, toTrial } from './trial-search.ts';
 import { untilEnded } from './until-ended.ts';
 
 /** A node's few search threads limit how many smaller searches hold memory at once. */
@@ -18,7 +19,8 @@ export interface Searcher {
 }
 
 /**
- * Sends a search, in its turn if it is costly.
+ * Sends a search, in its turn if it is costly. One that could need more than the whole budget waits until it is alone,
+ * and runs if a trial shows that it needs less for the plans that it finds.
  *
  * @throws {Failure} `malformed-parameter` if it is too costly to run alone, and like `SearchTurns.take`
  */
@@ -30,35 +32,37 @@ export async function sendSearch<Source>(
   const { budget } = search;
   if (budget === undefined || owner === undefined) return search.search<Source>(request, { signal });
   const { bytes, neededBytes, isSlow, isCacheable } = measureSearch(request, search.shards);
-  if (neededBytes > budget.maxBytes) throw tooCostly(budget.maxBytes);
+  const needsTrial = neededBytes > budget.maxBytes;
+  if (needsTrial) requireFit(measureSearch(toTrial(request), search.shards).neededBytes, budget.maxBytes);
+  // Profiling is the only way to keep one search out of the query cache (elastic/elasticsearch#48195).
+  const caching = isCacheable ? {} : { profile: true };
   const send = async (options: { signal?: AbortSignal; opaqueId?: string }) => {
-    // Profiling is the only way to keep one search out of the query cache (elastic/elasticsearch#48195).
-    const answer = await search.search<Source>(
-      isCacheable ? request : { ...request, profile: true },
-      options,
-    );
+    const answer = await search.search<Source>({ ...request, ...caching }, options);
     search.shards = Math.max(answer._shards.total, 1);
     return answer;
   };
-  if (!isSlow && bytes <= smallBytes) return send({ signal });
+  if (!needsTrial && !isSlow && bytes <= smallBytes) return send({ signal });
 
   const release = await budget.take(owner, Math.max(bytes, isSlow ? slowShareBytes : 0), signal);
   const opaqueId = crypto.randomUUID();
   try {
+    const sendTrial = (trial: estypes.SearchRequest) => search.search({ ...trial, ...caching }, { opaqueId });
+    if (needsTrial) requireFit(await measureByTrial(search, request, sendTrial), budget.maxBytes);
     // Without the signal, because a search that is canceled at once may not be listed yet.
     const answer = await send({ opaqueId });
     release();
     return answer;
   } catch (error) {
-    if (error instanceof errors.ResponseError) release();
+    if (error instanceof errors.ResponseError || error instanceof Failure) release();
     // A closed connection cancels the search, but Elasticsearch may take a minute to notice.
     else void untilEnded(search, opaqueId).then(release);
     throw error;
   }
 }
 
-function tooCostly(maxBytes: number): Failure {
-  return new Failure(
+function requireFit(neededBytes: number, maxBytes: number): void {
+  if (neededBytes <= maxBytes) return;
+  throw new Failure(
     'malformed-parameter',
     `The search could take more than ${Math.round(maxBytes / 2 ** 20)} MiB of memory (SEARCH_BYTES). Use fewer ? ` +
       'after a * in wildcards, shorter prefixes and filters, or fewer inner_hits around them. Write hyphenated words ' +

@@ -1,0 +1,87 @@
+/**
+ * Finds out what a search needs for the plans that are really there. From the request alone, `measureSearch` must assume
+ * that every bucket exists and is full of values, and that there are as many hits as the search skips. A trial has the
+ * same query and buckets, but only counts their values and hits, which takes little memory.
+ */
+import type { estypes } from '@elastic/elasticsearch';
+import { Failure } from '../../lib/failure.ts';
+import type { Aggregation, Search } from '../client.ts';
+import { countShardBuckets, measureSearch, sampleBytes } from './search-cost.ts';
+
+type Aggregations = Record<string, Aggregation>;
+
+/** The result of an aggregation, or one of its buckets, with the inner results by name. */
+interface Result {
+  readonly value?: number;
+  readonly buckets?: readonly Result[];
+  readonly [name: string]: unknown;
+}
+
+/** A sample for percentiles starts small. `cardinality` reserves 2¹⁴ registers for each bucket at once. */
+const emptySampleBytes = { percentiles: 1_000, cardinality: 16_384 };
+/** One value of a sample, on its shard and again on the node that was asked. */
+const valueBytes = 64;
+
+/** Returns the search that counts what `request` would keep in memory on one shard. */
+export function toTrial(request: estypes.SearchRequest): estypes.SearchRequest {
+  // Elasticsearch cannot search one shard of a point in time. Only first pages have aggregations, and theirs is new.
+  const { from = 0, aggs = {}, pit: _, ...rest } = request;
+  return { ...rest, aggs: toCounts(aggs), track_total_hits: from };
+}
+
+const toCounts = (all: Aggregations): Aggregations =>
+  Object.fromEntries(Object.entries(all).map(([name, each]) => [name, toCount(each)]));
+
+function toCount(aggregation: Aggregation): Aggregation {
+  const { percentiles, cardinality, terms, aggs } = aggregation;
+  const field = (percentiles ?? cardinality)?.field;
+  if (field !== undefined) return { value_count: { field } };
+  if (aggs === undefined) return aggregation;
+  if (terms === undefined) return { ...aggregation, aggs: toCounts(aggs) };
+  // A shard fills more buckets than the result keeps, and the trial must return all of them.
+  const size = countShardBuckets(terms);
+  return { terms: { ...terms, size, shard_size: size }, aggs: toCounts(aggs) };
+}
+
+/**
+ * Returns the bytes that a search needs. Asks one shard after another, because each chooses its own buckets. Throws
+ * `Failure('unavailable')` if one misses documents, which would make the search look smaller than it is.
+ */
+export async function measureByTrial(
+  search: Search,
+  request: estypes.SearchRequest,
+  send: (trial: estypes.SearchRequest) => Promise<estypes.SearchResponse>,
+): Promise<number> {
+  const index = search.names.plans;
+  const trial = { ...toTrial(request), index };
+  const shards = (await send({ index, size: 0, query: { match_none: {} } }))._shards.total;
+  let [hitCount, bytesOfSamples] = [0, 0];
+  for (let shard = 0; shard < shards; shard++) {
+    const answer = await send({ ...trial, size: 0, preference: `_shards:${shard}` });
+    if (answer.timed_out || answer._shards.successful === 0) {
+      const detail =
+        'The size of this large search could not be checked in time. Retry later, or narrow its query.';
+      throw new Failure('unavailable', detail, { retryAfterS: 5 });
+    }
+    const { total = 0 } = answer.hits;
+    hitCount += typeof total === 'number' ? total : total.value;
+    bytesOfSamples += measureSamples(request.aggs ?? {}, answer.aggregations ?? {});
+  }
+  const from = Math.min(request.from ?? 0, hitCount);
+  return measureSearch({ ...trial, from }, shards).neededBytes + bytesOfSamples;
+}
+
+function measureSamples(all: Aggregations, results: Result): number {
+  let bytes = 0;
+  for (const [name, { percentiles, cardinality, aggs }] of Object.entries(all)) {
+    // Elasticsearch answers each aggregation under its name.
+    const result = results[name] as Result;
+    if (percentiles || cardinality) {
+      const emptyBytes = percentiles ? emptySampleBytes.percentiles : emptySampleBytes.cardinality;
+      bytes += Math.min(emptyBytes + valueBytes * (result.value ?? 0), sampleBytes);
+    }
+    if (aggs === undefined) continue;
+    for (const bucket of result.buckets ?? [result]) bytes += measureSamples(aggs, bucket);
+  }
+  return bytes;
+}
