@@ -15,18 +15,33 @@ export const login = defineCommand(
     purpose:
       'Signs you in with a browser. Commands with the same --url then act as you, and renew their tokens. ' +
       'The tokens are saved in ~/.config/planbase/logins, or under XDG_CONFIG_HOME.',
-    options: { url: apiOptions.url, device: { text: 'Use a browser on another device, such as over SSH.' } },
-    examples: ['login --url https://plans.example.com'],
+    options: {
+      url: apiOptions.url,
+      device: { text: 'Use a browser on another device, such as over SSH.' },
+      redirect: {
+        value: 'URL',
+        text: 'The redirect address that your provider allows. Default: http://127.0.0.1/callback on any free port.',
+      },
+    },
+    examples: [
+      'login --url https://plans.example.com',
+      'login --url https://plans.example.com --redirect http://localhost:17489/callback',
+    ],
   },
   async ({ values, env }) => {
     const url = toApiUrl(values.url, chooseInstance(env), env);
     if (!url.startsWith('https://') && !isLoopback(url))
       throw new UsageError('--url must begin with https://, or with http:// for this computer.');
+    if (values.device && values.redirect !== undefined) throw new UsageError('--device needs no --redirect.');
+    const redirect = values.redirect === undefined ? undefined : toRedirect(values.redirect);
     const file = new LoginFile(url, env);
     const provider = await readProvider(url);
     const approved = (await file.read())?.provider;
     if (!Bun.deepEquals(provider, approved)) approve(url, provider, approved !== undefined);
-    const grant = await signIn(provider, values.device ? onOtherDevice : inBrowser);
+    const grant = await signIn(
+      provider,
+      values.device ? onOtherDevice : (config, parameters) => inBrowser(config, parameters, redirect),
+    );
     const me = await readMe(withToken(url, grant.token)).catch((error) => {
       throw error instanceof DeniedError ? new ExplainedError(`${noAccess} ${error.message}`) : error;
     });
@@ -40,6 +55,15 @@ export const login = defineCommand(
 );
 
 const noAccess = 'This account has no access. Ask your administrator.';
+
+function toRedirect(text: string): URL {
+  const url = URL.parse(text);
+  if (url === null || !/^http:\/\/(localhost|127\.0\.0\.1):[1-9]\d*\/[^?#]*$/.test(url.href))
+    throw new UsageError(
+      '--redirect must be an address on this computer with a port, such as http://localhost:17489/callback.',
+    );
+  return url;
+}
 
 /** With control characters, a server could redraw what the person is asked to approve. */
 const toPrintable = (text: string) => text.replaceAll(/\p{C}/gu, '?');

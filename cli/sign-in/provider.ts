@@ -2,15 +2,24 @@
 
 import * as openid from 'openid-client';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { describeRefusal, type Grant, hasEnded, isDue, toGrant } from '../../src/lib/grant.ts';
+import {
+  clockToleranceS,
+  describeRefusal,
+  type Grant,
+  hasEnded,
+  isDue,
+  needsNonce,
+  toGrant,
+} from '../../src/lib/grant.ts';
 import { program } from '../../src/terminal/program.ts';
+import { listenForCallback } from './callback.ts';
 import type { Login, LoginFile, Provider } from './login-file.ts';
 
 export const isLoopback = (url: string): boolean =>
   ['127.0.0.1', 'localhost', '[::1]'].includes(URL.parse(url)?.hostname ?? '');
 
 const discover = async ({ issuer, clientId }: Provider) =>
-  await openid.discovery(new URL(issuer), clientId, undefined, undefined, {
+  await openid.discovery(new URL(issuer), clientId, { [openid.clockTolerance]: clockToleranceS }, undefined, {
     timeout: 10,
     execute: isLoopback(issuer) ? [openid.allowInsecureRequests] : [],
   });
@@ -25,20 +34,16 @@ type Flow = (
 
 export async function signIn(provider: Provider, flow: Flow): Promise<Grant> {
   const configured = Object.fromEntries(new URLSearchParams(provider.parameters));
-  if (configured['response_type'] === 'id_token')
-    throw new ExplainedError(
-      'This identity provider signs people in only to the page. Set AUTH_TOKEN_COMMAND instead.',
-    );
   try {
     return toGrant(await flow(await discover(provider), { scope: 'plans:read plans:write', ...configured }));
   } catch (error) {
-    throw toFailure(provider, error);
+    throw error instanceof ExplainedError ? error : toFailure(provider, error);
   }
 }
 
 /** RFC 8628. */
 export const onOtherDevice: Flow = async (config, parameters) => {
-  if (config.serverMetadata().device_authorization_endpoint === undefined)
+  if (isImplicit(parameters) || config.serverMetadata().device_authorization_endpoint === undefined)
     throw new Error('it does not support --device');
   const started = await openid.initiateDeviceAuthorization(config, parameters);
   const url = new URL(started.verification_uri_complete ?? started.verification_uri);
@@ -46,33 +51,52 @@ export const onOtherDevice: Flow = async (config, parameters) => {
   return await openid.pollDeviceAuthorizationGrant(config, started);
 };
 
-/** RFC 8252 §7.3. */
-export const inBrowser: Flow = async (config, parameters) => {
+/** Google exchanges codes only for a secret, so it sends an ID token at once (OpenID Connect Core 1.0 §3.2). */
+const isImplicit = (parameters: Record<string, string>) => parameters['response_type'] === 'id_token';
+
+/**
+ * RFC 8252 §7.3.
+ *
+ * @param redirect the address to which the provider sends the browser back. Default: any free port
+ */
+export async function inBrowser(
+  config: openid.Configuration,
+  parameters: Record<string, string>,
+  redirect?: URL,
+): Promise<openid.TokenEndpointResponse> {
   const [state, verifier] = [openid.randomState(), openid.randomPKCECodeVerifier()];
-  const answer = Promise.withResolvers<URL>();
-  using server = Bun.serve({
-    hostname: '127.0.0.1',
-    port: 0,
-    fetch(request) {
-      const url = new URL(request.url);
-      if (url.searchParams.get('state') !== state) return new Response(null, { status: 404 });
-      answer.resolve(url);
-      return new Response('You can close this tab and return to the terminal.');
-    },
-  });
+  const hasNonce = needsNonce(parameters['scope']);
+  await using callback = listenForCallback(state, redirect);
   const url = openid.buildAuthorizationUrl(config, {
     ...parameters,
     client_id: config.clientMetadata().client_id,
-    redirect_uri: `${server.url.origin}/callback`,
-    response_mode: 'query',
+    redirect_uri: callback.url,
     state,
-    code_challenge: await openid.calculatePKCECodeChallenge(verifier),
-    code_challenge_method: 'S256',
+    ...(hasNonce && { nonce: state }),
+    // An ID token would otherwise come in the address's fragment, which a browser does not send to a server.
+    ...(isImplicit(parameters)
+      ? { response_mode: 'form_post' }
+      : {
+          response_mode: 'query',
+          code_challenge: await openid.calculatePKCECodeChallenge(verifier),
+          code_challenge_method: 'S256',
+        }),
   });
   console.log(`Open this address in a browser on this computer, or use --device.\n${url}`);
-  const checks = { expectedState: state, pkceCodeVerifier: verifier };
-  return await openid.authorizationCodeGrant(config, await answer.promise, checks);
-};
+  if (redirect === undefined)
+    console.log(
+      'If the provider refuses the redirect address, ask your administrator what to pass as --redirect.',
+    );
+  const answer = await callback.answer;
+  const idToken = answer.get('id_token');
+  if (isImplicit(parameters) && idToken !== null) return { access_token: idToken, token_type: 'bearer' };
+  const checks = {
+    expectedState: state,
+    pkceCodeVerifier: verifier,
+    ...(hasNonce && { expectedNonce: state }),
+  };
+  return await openid.authorizationCodeGrant(config, new URL(`?${answer}`, callback.url), checks);
+}
 
 /** Returns the saved token, after a refresh if it is refused or about to expire. */
 export async function renewLogin(file: LoginFile, refused: string | undefined): Promise<string> {

@@ -11,6 +11,16 @@ export interface Grant {
 
 const renewEarlyS = 60;
 
+/** Only the API judges tokens, so a wrong clock on a person's device must not keep them out. */
+export const clockToleranceS = 86_400;
+
+/**
+ * Whether a sign-in with these scopes gets an ID token. It must then send a nonce: otherwise, Cognito makes one up for
+ * people who come through SAML or Google, and openid-client refuses a nonce that it does not expect. Other sign-ins
+ * must expect none, because openid-client would then demand an ID token.
+ */
+export const needsNonce = (scope = ''): boolean => scope.split(' ').includes('openid');
+
 /** @param last the grant that was refreshed, whose other tokens stay valid unless replaced (RFC 6749 §6) */
 export function toGrant(response: TokenEndpointResponse, last?: Grant): Grant {
   const { expires_in: lifeS } = response;

@@ -84,6 +84,7 @@ export async function startStrictIssuer(name: string): Promise<OwnIssuer> {
   if (grant === undefined) throw new Error(`nobody knows the rules of ${name}`);
   /** Authorization requests, by their code. */
   const codes = new Map<string, URLSearchParams>();
+  const idTokens = new Map<string, string>();
   const createToken = async (request: URLSearchParams, isProgram: boolean) => {
     const claims = grant(request, isProgram);
     return claims === undefined ? 'opaque' : await issuer.sign({ ...noClaims, ...claims });
@@ -103,6 +104,12 @@ export async function startStrictIssuer(name: string): Promise<OwnIssuer> {
     await createToken(request, false);
     const code = crypto.randomUUID();
     codes.set(code, request);
+    if (listScopes(request).includes('openid')) {
+      // Cognito makes up a nonce for people who come through SAML or Google.
+      const ownNonce = name === 'Amazon Cognito' ? crypto.randomUUID() : undefined;
+      const claims = { aud: client, iat: Math.floor(Date.now() / 1_000), nonce: nonce ?? ownNonce };
+      idTokens.set(code, await issuer.sign({ ...noClaims, ...claims }));
+    }
     return new URLSearchParams({ code });
   };
   const exchange = async (request: URLSearchParams, authorization: string | null): Promise<string> => {
@@ -135,7 +142,8 @@ export async function startStrictIssuer(name: string): Promise<OwnIssuer> {
     const body = new URLSearchParams(await request.text());
     try {
       const token = await exchange(body, request.headers.get('authorization'));
-      return Response.json({ access_token: token, token_type: 'Bearer' }, { headers });
+      const idToken = idTokens.get(body.get('code') ?? '');
+      return Response.json({ access_token: token, id_token: idToken, token_type: 'Bearer' }, { headers });
     } catch (error) {
       return Response.json(Object.fromEntries(toError(error)), { status: 400, headers });
     }

@@ -55,6 +55,7 @@ export async function startIssuer(
         jwks_uri: `${issuer}/keys`,
         authorization_endpoint: `${issuer}/authorize`,
         token_endpoint: `${issuer}/token`,
+        id_token_signing_alg_values_supported: ['ES256'],
       });
     },
   });

@@ -1,7 +1,7 @@
 /** The page's requests to the identity provider, whose addresses the server has put into the page. */
 
 import * as openid from 'openid-client';
-import { describeRefusal, type Grant, toGrant } from '../../lib/grant.ts';
+import { clockToleranceS, describeRefusal, type Grant, needsNonce, toGrant } from '../../lib/grant.ts';
 
 const {
   authorizationUrl = '',
@@ -35,8 +35,7 @@ function configure(): openid.Configuration {
     end_session_endpoint: signOutUrl,
     id_token_signing_alg_values_supported: algorithms,
   };
-  // Only the API judges tokens, so a wrong clock here must not keep anyone out.
-  const config = new openid.Configuration(server, clientId, { [openid.clockTolerance]: 86_400 });
+  const config = new openid.Configuration(server, clientId, { [openid.clockTolerance]: clockToleranceS });
   config.timeout = 10;
   if (tokenUrl.startsWith('http:')) openid.allowInsecureRequests(config);
   return config;
@@ -65,17 +64,22 @@ export async function toSignInUrl({ state, verifier, scope }: Attempt, prompt: s
       : { code_challenge: await openid.calculatePKCECodeChallenge(verifier), code_challenge_method: 'S256' }),
     ...(prompt !== null && { prompt }),
     ...configured,
+    ...(needsNonce(scope) && { nonce: state }),
     scope,
   });
 }
 
 /** Turns the parameters with which the provider has sent the user back into tokens. */
-export async function redeem({ state, verifier }: Attempt, answer: URLSearchParams): Promise<Grant> {
+export async function redeem({ state, verifier, scope }: Attempt, answer: URLSearchParams): Promise<Grant> {
   const token = answer.get('id_token');
   if (token !== null && answer.get('state') === state) return { token };
   const url = new URL(`?${answer}`, redirectUri);
   if (issuer === undefined) url.searchParams.delete('iss');
-  const checks = { expectedState: state, pkceCodeVerifier: verifier };
+  const checks = {
+    expectedState: state,
+    pkceCodeVerifier: verifier,
+    ...(needsNonce(scope) && { expectedNonce: state }),
+  };
   try {
     return toGrant(await openid.authorizationCodeGrant(configure(), url, checks));
   } catch (error) {
