@@ -55,6 +55,8 @@ export interface Command {
   /** One line for the list of commands. */
   readonly summary: string;
   readonly content: Content;
+  /** Whether it is a long-running process, which writes warnings to its log instead of standard error. */
+  readonly hasLog?: boolean;
   /** Resolves with the exit code. */
   run(args: readonly string[], env: Environment): Promise<number>;
 }

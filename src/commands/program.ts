@@ -1,6 +1,8 @@
 import manifest from '../../package.json' with { type: 'json' };
 import type { Environment } from '../config.ts';
+import { toReason } from '../lib/error-reason.ts';
 import { hidePasswords } from '../lib/hide-passwords.ts';
+import { checkTestDay } from '../lib/test-day.ts';
 import { type Command, type Commands, exitCodes, UsageError } from './command.ts';
 import { toDescription, toHelp, toOverview } from './help.ts';
 
@@ -32,6 +34,12 @@ export async function runProgram(
   if (load === undefined) return refuse(`Unknown command: ${name}.\n\n${await overview(program)}`);
   const command = await load();
   if (asksForHelp || rest.some(isHelp)) return print(toHelp(program.name, command));
+  try {
+    const warning = command.hasLog ? undefined : checkTestDay();
+    if (warning !== undefined) console.error(`Warning: ${warning}`);
+  } catch (error) {
+    return refuse(toReason(error));
+  }
   try {
     return await command.run(rest, env);
   } catch (error) {

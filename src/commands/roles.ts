@@ -2,6 +2,7 @@ import { type Config, type Environment, listWarnings, readConfig } from '../conf
 import { toReason } from '../lib/error-reason.ts';
 import { setFailpoint } from '../lib/failpoint.ts';
 import { createLogger, type Logger } from '../lib/log.ts';
+import { checkTestDay } from '../lib/test-day.ts';
 import { Metrics } from '../metrics/metrics.ts';
 import { measureProcess } from '../metrics/process.ts';
 import { type Command, exitCodes } from './command.ts';
@@ -41,7 +42,13 @@ export const historyConsumer = defineRole(
 /** Roles ignore their arguments, so that a unit or a container that passes one still starts. */
 function defineRole(name: string, summary: string, load: LoadRole): Command {
   const purpose = `Starts a process to ${summary}. It runs until you stop it. See docs/reference/settings.md.`;
-  return { name, summary, content: { purpose, examples: [name] }, run: (_, env) => runRole(name, load, env) };
+  return {
+    name,
+    summary,
+    content: { purpose, examples: [name] },
+    hasLog: true,
+    run: (_, env) => runRole(name, load, env),
+  };
 }
 
 async function runRole(role: string, load: LoadRole, env: Environment): Promise<number> {
@@ -49,7 +56,8 @@ async function runRole(role: string, load: LoadRole, env: Environment): Promise<
     const config = readConfig(env);
     const logger = createLogger(role, config.logLevel);
     exitWhenBroken(logger);
-    for (const warning of listWarnings(config, env)) logger.warn({ warning }, 'check settings');
+    const warnings = listWarnings(config, env).concat(checkTestDay() ?? []);
+    for (const warning of warnings) logger.warn({ warning }, 'check settings');
     if (config.failpoint !== undefined) setFailpoint(config.failpoint);
     const metrics = new Metrics();
     measureProcess(metrics, role);

@@ -1,4 +1,5 @@
 /** Runs the shell steps of `examples/update-site.yml` with this commit, the real npm, and a stand-in for CMS. */
+
 import { expect, test } from 'bun:test';
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,6 +9,7 @@ import { root } from '../../src/terminal/program.ts';
 import { startCms } from '../published/cms-site.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
+import { toDayVariables } from '../support/usual-day.ts';
 
 const { steps } = parse(readFileSync(join(root, 'examples/update-site.yml'), 'utf8')).jobs.update;
 const year = Math.max(...Object.keys(law).map(Number)) - 1;
@@ -40,7 +42,7 @@ test('a fresh runner installs Planbase, pushes a correction, and reuses the down
   const env = {
     PLANBASE: `git+file://${root}#${(await bash('git rev-parse --short HEAD', root)).output.trim()}`,
     OPTIONS: ['--base-url', `${cms.server.url}/{year}`, ...cms.drugOptions].join(' '),
-    PLANBASE_TEST_DAY: today,
+    ...toDayVariables(today),
   };
   async function runJob(cache?: string) {
     const workspace = makeFolder();

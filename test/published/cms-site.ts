@@ -1,4 +1,5 @@
 /** A stand-in for CMS's site, and a folder that is published from it. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { zipSync } from 'fflate';
@@ -8,6 +9,7 @@ import { FileServer } from '../../cli/fetch/file-server.fixture.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
+import { toDayVariables } from '../support/usual-day.ts';
 
 const counties = { TX: '48201', OK: '40109', PA: '42101' };
 type State = keyof typeof counties;
@@ -64,7 +66,7 @@ export async function startCms() {
     const command = [process.execPath, 'cli/main.ts', ...args];
     return readEnd(
       Bun.spawn([...command, ...(isDownload ? from : [])], {
-        env: { ...process.env, DEV_CALLED_IN: folder, PATH: folder, PLANBASE_TEST_DAY: day },
+        env: { ...process.env, DEV_CALLED_IN: folder, PATH: folder, ...toDayVariables(day) },
         stderr: 'pipe',
       }),
     );

@@ -1,4 +1,5 @@
 /** What macOS and Windows have in common with this machine, as far as it can show: Node.js, and no other program. */
+
 import { expect, onTestFinished, setDefaultTimeout, test } from 'bun:test';
 import { cpSync, mkdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,7 +7,7 @@ import { unzipSync } from 'fflate';
 import { root } from '../../src/terminal/program.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
-import { usualDay } from '../support/usual-day.ts';
+import { toDayVariables, usualDay } from '../support/usual-day.ts';
 
 setDefaultTimeout(60_000);
 
@@ -20,7 +21,7 @@ symlinkSync(join(root, 'cli/planbase'), join(bin, 'planbase'));
 const start = (command: string) =>
   Bun.spawn(command.split(' '), {
     cwd: folder,
-    env: { PATH: bin, PLANBASE_TEST_DAY: usualDay },
+    env: { PATH: bin, ...toDayVariables(usualDay) },
     stdio: ['pipe', 'pipe', 'pipe'],
   });
 const run = (command: string) => readEnd(start(command));
@@ -87,7 +88,7 @@ symlinkSync(join(root, 'node_modules'), join(fresh, 'node_modules'));
 function runFresh(command: string, ...bunOptions: string[]) {
   const words = [process.execPath, ...bunOptions, join(fresh, 'cli/main.ts'), ...command.split(' ')];
   return readEnd(
-    Bun.spawn(words, { cwd: folder, env: { PATH: bin, PLANBASE_TEST_DAY: usualDay }, stderr: 'pipe' }),
+    Bun.spawn(words, { cwd: folder, env: { PATH: bin, ...toDayVariables(usualDay) }, stderr: 'pipe' }),
   );
 }
 

@@ -1,9 +1,9 @@
 /** bunfig.toml preloads this, so that no test depends on the day on which it runs. */
-import { usualDay } from './usual-day.ts';
+import { toDayVariables, usualDay } from './usual-day.ts';
 
 /** Sets the day for this process, and for those that get its `process.env`. Tokens and leases stay on real time. */
 export function setDay(day = usualDay): void {
-  process.env['PLANBASE_TEST_DAY'] = day;
+  Object.assign(process.env, toDayVariables(day));
 }
 
 setDay();

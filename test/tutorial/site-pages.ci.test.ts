@@ -1,4 +1,5 @@
 /** Follows the pages about sites, brokers and the insurance rules, which need no running Planbase. */
+
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import { existsSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -9,6 +10,7 @@ import { startCms } from '../published/cms-site.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { freePort } from '../support/redis.ts';
 import { until } from '../support/until.ts';
+import { toDayVariables } from '../support/usual-day.ts';
 import { type Example, readExamples, runExamples, toPattern } from './examples.ts';
 
 setDefaultTimeout(120_000);
@@ -19,7 +21,7 @@ for (const year of [2026, 2027]) cms.serve(year, { TX: { 11111: 400, 22222: 450 
 /** The pages are written for the open enrollment of 2027. */
 const env = {
   ...process.env,
-  PLANBASE_TEST_DAY: '2026-11-15',
+  ...toDayVariables('2026-11-15'),
 };
 
 /** A folder that stands in for a checkout. Its `./dev` downloads from the stand-in for CMS, and serves on a free port. */

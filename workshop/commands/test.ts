@@ -7,7 +7,7 @@ import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { readPage } from '../../src/lib/read-page.ts';
 import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { hasServers } from '../../src/terminal/program.ts';
-import { usualDay } from '../../test/support/usual-day.ts';
+import { toDayVariables } from '../../test/support/usual-day.ts';
 import { screenshotFolder } from '../reports.ts';
 import { browserSuites, type Chosen, chooseSuites, hasLong } from '../suites/choose.ts';
 import { divideByNeeds, listPrograms } from '../suites/needs.ts';
@@ -113,7 +113,7 @@ export const test = defineCommand(
     // Otherwise, the first processes of each lane would all build it.
     if (hasBrowser) await readPage();
     const variables = {
-      PLANBASE_TEST_DAY: usualDay,
+      ...toDayVariables(),
       PLANBASE_TEST_SEED: caseSeed,
       ...(isAll && { PLANBASE_TEST_EVERYTHING: '1' }),
       ...(elasticsearch !== undefined && { [testElasticsearchVariable]: toUrl(elasticsearch) }),
