@@ -1,0 +1,17 @@
+import type { Difference } from './differences.ts';
+
+/**
+ * The additions and corrected results since a release, each of which the changelog lists. Anything else that differs
+ * breaks a program, and must be mended instead of being added here.
+ */
+export const expectedSince: Record<string, Record<string, (difference: Difference) => boolean>> = {
+  '6a2ec5f1': {
+    "a market's token is never older than the request's": ({ request, at }) =>
+      request.startsWith('GET /v1/markets/') && at === '/headers/change-token',
+    'a large search that can end no node is answered': ({ request, at, before, after }) =>
+      request === 'POST /v1/search' && at === '/status' && before === 400 && after === 200,
+  },
+};
+
+/** Releases that miss a client's write after these requests. Today's code must miss none. */
+export const missesWritesAfter: Record<string, RegExp> = { '6a2ec5f1': /^GET \/v1\/markets\/\w+\/\d+$/ };
