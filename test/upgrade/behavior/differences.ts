@@ -10,11 +10,12 @@ export interface Difference {
   readonly after: unknown;
 }
 
-/** Times, opaque values, and wording. They must be there on both sides, and have the same type. */
+/** What depends on time, opaque values, and wording. They must be there on both sides, and have the same type. */
 const varying = new Set([
   'date',
   'content-length',
   'ratelimit',
+  'cache-status',
   'tookMs',
   'cursor',
   'title',
