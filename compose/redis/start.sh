@@ -36,6 +36,11 @@ maxmemory ${REDIS_MEMORY:-0}
 repl-backlog-size 256mb
 ${primary:+replicaof $primary 6379}
 END
+else
+  # Docker restarts a crashed server at once. The Sentinels would then keep it as the primary, and writes would wait until
+  # it has loaded its data and copied it to the replicas. Replicas wait as long, so that none gets ahead when all start.
+  trap 'exit 0' TERM
+  sleep 3
 fi
 # The image's entry point adds its modules to the command line. In a failover, Redis writes them to this file, too, and
 # it refuses to load one twice.

@@ -19,6 +19,12 @@ export const sentinels = [
   { name: 'sentinel-3', port: 'sentinel3' },
 ] as const;
 
+/**
+ * A crashed primary must stay down until the Sentinels have replaced it. They take a server that is loading its data for
+ * a healthy one, so after a quick restart, writes would wait until it has loaded everything and copied it to its replicas.
+ */
+const restartAfterMs = 3_000;
+
 export function redisParts(instance: Instance): Part[] {
   if (instance.hasReplicas) return replicatedParts(instance);
   const folder = join(instance.engineFolder, 'redis');
@@ -77,7 +83,7 @@ function replicatedParts(instance: Instance): Part[] {
         'masterauth replica',
         ...(port === 'redis' ? [] : [`replicaof 127.0.0.1 ${ports.redis}`]),
       ];
-      return toPart(instance, name, port, withFile(folder, lines));
+      return toPart(instance, name, port, { ...withFile(folder, lines), restartAfterMs });
     }),
     ...sentinels.map(({ name, port }) => {
       const lines = [

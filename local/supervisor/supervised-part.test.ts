@@ -2,6 +2,7 @@ import { afterAll, afterEach, expect, test } from 'bun:test';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { redisParts } from '../engines/redis.ts';
 import { openInstance } from '../instance.ts';
 import type { Part, PartEvent } from '../part.ts';
 import { isAlive } from '../proc/identity.ts';
@@ -46,6 +47,14 @@ test('restarts a killed part and counts the restart', async () => {
   expect(await supervised.status()).toMatchObject({ state: 'ready', restarts: 1, health: 'ok' });
   expect(states()).toEqual(['starting', 'ready', 'backoff', 'starting', 'ready']);
   expect(events[2]?.detail).toContain('SIGKILL');
+});
+
+test('a killed Redis with replicas stays down long enough for the Sentinels to replace it', async () => {
+  const [{ restartAfterMs }] = redisParts({ ...instance, hasReplicas: true });
+  const { supervised, events } = supervise(['sleep', '60'], { restartAfterMs });
+  await supervised.start();
+  await supervised.signal('SIGKILL');
+  expect(events.at(-1)?.detail).toContain('starts again in 3 s');
 });
 
 test('a stopped part stays down until it is started', async () => {

@@ -153,7 +153,8 @@ export class SupervisedPart {
       if (!this.#wanted) break;
       const readyForMs = this.#readySinceMs === undefined ? 0 : performance.now() - this.#readySinceMs;
       if (readyForMs > stableAfterMs) this.#consecutiveCrashes = 0;
-      const delayMs = Math.min(firstDelayMs * 2 ** this.#consecutiveCrashes, maxDelayMs);
+      const backoffMs = Math.min(firstDelayMs * 2 ** this.#consecutiveCrashes, maxDelayMs);
+      const delayMs = Math.max(backoffMs, this.part.restartAfterMs ?? 0);
       this.#consecutiveCrashes += 1;
       this.#restarts += 1;
       this.#enter('backoff', `${end}, starts again in ${delayMs / 1_000} s (restart ${this.#restarts})`);
