@@ -8,6 +8,7 @@ test.each([
   ['only coinsurance', 'a:b:2026', 0, [{ covered: true, coinsurance: 0.2 }], false],
   ['a stated copay', 'a:b:2026', 20, [{ covered: true }], false],
   ['a stated 0', 'own', 0, [], false],
+  ['a stated 0 beside a benefit without a price', 'own', 0, [{ covered: true }], false],
   ['services of the older form', 'own', 0, undefined, false],
 ])('whether the copay is unknown with %s', (_, objectId, copay, benefits, expected) => {
   expect(hasUnknownCopay({ objectId, planCostShares: { copay }, benefits })).toBe(expected);
