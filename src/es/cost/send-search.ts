@@ -1,6 +1,7 @@
 import { errors, type estypes } from '@elastic/elasticsearch';
 import { Failure } from '../../lib/failure.ts';
 import type { Search } from '../client.ts';
+import { sendCached } from '../request-cache.ts';
 import { measureSearch } from './search-cost.ts';
 import { measureByTrial, toTrial } from './trial-search.ts';
 import { untilEnded } from './until-ended.ts';
@@ -36,12 +37,14 @@ export async function sendSearch<Source>(
   if (needsTrial) requireFit(measureSearch(toTrial(request), search.shards).neededBytes, budget.maxBytes);
   // Profiling is the only way to keep one search out of the query cache (elastic/elasticsearch#48195).
   const caching = isCacheable ? {} : { profile: true };
-  const send = async (options: { signal?: AbortSignal; opaqueId?: string }) => {
-    const answer = await search.search<Source>({ ...request, ...caching }, options);
+  const send = async (sent: estypes.SearchRequest, options: { signal?: AbortSignal; opaqueId?: string }) => {
+    const answer = await search.search<Source>({ ...sent, ...caching }, options);
     search.shards = Math.max(answer._shards.total, 1);
     return answer;
   };
-  if (!needsTrial && !isSlow && bytes <= smallBytes) return send({ signal });
+  // The request cache copies a result, so only small searches use it.
+  if (!needsTrial && !isSlow && bytes <= smallBytes)
+    return sendCached(request, (sent) => send(sent, { signal }));
 
   const release = await budget.take(owner, Math.max(bytes, isSlow ? slowShareBytes : 0), signal);
   const opaqueId = crypto.randomUUID();
@@ -49,7 +52,7 @@ export async function sendSearch<Source>(
     const sendTrial = (trial: estypes.SearchRequest) => search.search({ ...trial, ...caching }, { opaqueId });
     if (needsTrial) requireFit(await measureByTrial(search, request, sendTrial), budget.maxBytes);
     // Without the signal, because a search that is canceled at once may not be listed yet.
-    const answer = await send({ opaqueId });
+    const answer = await send(request, { opaqueId });
     release();
     return answer;
   } catch (error) {
