@@ -57,6 +57,8 @@ export class Search extends Client {
   changedFields: readonly string[] = [];
   /** Whether searches are known to read a generation with the fields of `words.ts`; `watchLiveFields` updates it. */
   hasWords = false;
+  /** Whether every plan in the live generation is known to have its tokens. The API asks a `TokenCheck`. */
+  hasTokens = (): boolean => false;
   /** Only the API has one. */
   budget: SearchBudget | undefined;
   /** Those of the live generation; `sendSearch` updates it. */

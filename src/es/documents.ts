@@ -2,6 +2,7 @@ import { type FieldValue, listNodes } from '../plan/document/tree.ts';
 import { hasUnknownCopay } from '../plan/own-copay.ts';
 import type { Plan } from '../plan/types.ts';
 import { tree } from './generated/tree.ts';
+import { listTokens } from './joins/tokens.ts';
 import { listPlaces } from './places.ts';
 import { toWordFields } from './words.ts';
 
@@ -46,7 +47,9 @@ export function planDocuments({ plan, revision, body, bucket, checksum }: PlanAt
   };
   const { copay: _, ...knownShares } = parsed.planCostShares;
   const known = hasUnknownCopay(parsed) ? { ...parsed, planCostShares: knownShares } : parsed;
-  return listNodes(tree, known).map(({ id, relation, parentId, fields }) => ({
+  const nodes = listNodes(tree, known);
+  const { tokens, repeatsCode } = listTokens(nodes);
+  return nodes.map(({ id, relation, parentId, fields }) => ({
     id,
     source: {
       ...fields,
@@ -56,6 +59,8 @@ export function planDocuments({ plan, revision, body, bucket, checksum }: PlanAt
       revision: Number(revision),
       bucket,
       checksum,
+      ...(repeatsCode && { repeatsCode: 1 }),
+      ...(parentId === undefined && { joinTokens: tokens.join(' ') }),
     },
   }));
 }

@@ -5,6 +5,7 @@ import { joinField, mapping } from './generated/mapping.ts';
 import { tree } from './generated/tree.ts';
 import { orIndexNotFound } from './index-not-found.ts';
 import { ensureIndex } from './indices.ts';
+import { tokensMapping } from './joins/tokens.ts';
 import { placesMapping } from './places.ts';
 import { maxJoined, wordsMapping } from './words.ts';
 
@@ -20,6 +21,7 @@ export const properties = {
   planName: { ...planName, fields: { ...planName.fields, ...sortable } },
   issuer: { ...issuer, fields: { text: { type: 'text' } } },
   ...wordsMapping,
+  ...tokensMapping,
   /** `NAME:VALUE` of each attribute of a plan: the names are free, and the mapping is strict. */
   attributes: { type: 'keyword' },
   premiums: placesMapping,

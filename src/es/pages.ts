@@ -1,7 +1,8 @@
 import type { estypes } from '@elastic/elasticsearch';
 import { Failure } from '../lib/failure.ts';
 import type { Query, Search } from './client.ts';
-import { type Searcher, sendSearch } from './cost/send-search.ts';
+import type { Searcher } from './cost/send-search.ts';
+import { sendRewritten } from './joins/send-rewritten.ts';
 import { requireSameTypes } from './live-fields.ts';
 import { mapSearchErrors } from './search-errors.ts';
 
@@ -47,7 +48,7 @@ export async function readHits<Source>(
 ): Promise<Hits<Source>> {
   if (request.index === search.names.plans) requireSameTypes(search, request);
   const answer = await mapSearchErrors(
-    sendSearch<Source>(
+    sendRewritten<Source>(
       search,
       {
         track_total_hits: false,

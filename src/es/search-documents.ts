@@ -1,6 +1,6 @@
 import { errors } from '@elastic/elasticsearch';
 import type { Aggregation, Highlight, Query, Search, SortClause } from './client.ts';
-import { sendSearch } from './cost/send-search.ts';
+import { sendRewritten } from './joins/send-rewritten.ts';
 import { requireSameTypes } from './live-fields.ts';
 import { withoutFirstRound } from './pages.ts';
 import { mapSearchErrors } from './search-errors.ts';
@@ -38,6 +38,8 @@ export interface PagePosition {
   /** Sort values of the previous hit; undefined at the beginning. */
   readonly after?: readonly unknown[];
   readonly expiresAtMs: number;
+  /** `Search.hasTokens` at that moment. Another generation may have become live since. */
+  readonly hasTokens?: boolean;
 }
 
 /** A hit as Elasticsearch returns it. */
@@ -111,7 +113,7 @@ export async function searchDocuments(
   const { query, size, sort, aggs, highlight, trackTotalHits, timeoutMs, terminateAfter } = request;
   requireSameTypes(search, request);
   const answer = await withPointInTime(
-    sendSearch(
+    sendRewritten(
       search,
       {
         ...(page === undefined && { index: search.names.plans, ...toPreference(search) }),
@@ -134,6 +136,7 @@ export async function searchDocuments(
         ...withoutFirstRound,
       },
       { owner: request.owner, signal },
+      page === undefined ? search.hasTokens : () => page.hasTokens === true,
     ),
   );
   // The documented shape. The client's types lack inner hits and aggregations.

@@ -5,6 +5,7 @@ import { readSiteConfig } from '../config/site.ts';
 import { type Config, sharedSettings } from '../config.ts';
 import { openSearch } from '../es/client.ts';
 import { extendHistoryMapping } from '../es/history-index.ts';
+import { TokenCheck } from '../es/joins/token-check.ts';
 import { watchLiveFields } from '../es/live-fields.ts';
 import { findNodeRefusal } from '../es/node-refusal.ts';
 import { type Node, NodeWatch } from '../es/node-watch.ts';
@@ -84,6 +85,9 @@ export async function runApi(
   const search = openSearch(config.elasticsearchUrls, searchTimeoutMs, names, config.elasticsearchApiKey);
   search.budget = new SearchTurns(store, config.searchBytes);
   search.shards = config.indexShards;
+  const refills = new RefillGuard(store);
+  const tokenCheck = new TokenCheck(search, () => refills.settledEpoch);
+  search.hasTokens = () => tokenCheck.isComplete();
   const gate = new IdentityGate(new StoreIdentity(store, search), logger);
   const cache = new Cache(config.cacheBytes);
   store.cache = cache;
@@ -137,7 +141,7 @@ export async function runApi(
       feedSlowMs: config.feedSlowMs,
       insurance,
       waits: new Waits(store),
-      refills: new RefillGuard(store),
+      refills,
       limits,
       cursors,
       searchTimeoutMs: config.searchTimeoutMs,

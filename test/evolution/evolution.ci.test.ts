@@ -171,6 +171,12 @@ test('the new child finds its plan, and is a hit only if a search asks for it', 
   }
 });
 
+test('joins with the new child are rewritten, and have the same results', async () => {
+  const options = ['--path-ignore-patterns=none', '--timeout=240000', '--test-name-pattern=random searches'];
+  const result = await tree.run(process.execPath, 'test', ...options, './test/search/joins.test.ts');
+  expect(result).toMatchObject({ code: 0, output: expect.stringContaining('1 pass') });
+});
+
 test('a copy of the plan has a child of its own', async () => {
   const { copyPlan } = await import(join(tree.folder, 'src/web/admin/sheet/new-plan.ts'));
   const body = copyPlan(await readObject(own.objectId), { id: 'copy', planYear: undefined }, '2026-12-01');

@@ -13,6 +13,13 @@ export function measureLiteral(text: string, ignoresCase: boolean): number {
   return baseBytes + Buffer.byteLength(text) * measureRow(text, ignoresCase);
 }
 
+/** For a range of texts. The two bounds share the states of their common beginning. */
+export function measureRange(lower: string, upper: string): number {
+  let shared = 0;
+  while (shared < upper.length && lower[shared] === upper[shared]) shared += 1;
+  return measureLiteral(lower + upper.slice(shared), false);
+}
+
 export function measureWildcard(pattern: string, ignoresCase: boolean): number {
   const folded = ignoresCase ? pattern.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase()) : pattern;
   // Lucene also tells apart whether a text has just reached a later `*`.

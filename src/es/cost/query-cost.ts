@@ -1,5 +1,5 @@
 import type { Query } from '../client.ts';
-import { measureFuzzy, measureLiteral, measureWildcard } from './automata.ts';
+import { measureFuzzy, measureLiteral, measureRange, measureWildcard } from './automata.ts';
 import { countTerms } from './phrases.ts';
 
 /** A term's buffers for its documents and positions. */
@@ -65,6 +65,9 @@ export class QueryCost {
       // Lucene minimizes such an automaton, with several objects for each pair of a state and a character.
       if (case_insensitive) build(200 * text.length * new Set(text).size);
     }
+    // A range of tokens, unlike one of numbers, is compiled to an automaton.
+    const [lower, upper] = Object.values(query.range?.['joinTokens'] ?? {});
+    if (lower !== undefined) keep(measureRange(lower, upper));
     if ((terms ?? ids) !== undefined) {
       const bytes = Buffer.byteLength(JSON.stringify(terms ?? ids));
       keep(bytes);
@@ -93,11 +96,13 @@ export class QueryCost {
 
 /** Returns the clauses directly within one. */
 export function listInner(query: Query): Query[] {
-  const { bool, dis_max, constant_score, function_score, has_child, has_parent, nested } = query;
+  const { bool, boosting, dis_max, constant_score, function_score, has_child, has_parent, nested } = query;
   if (function_score !== undefined && !Array.isArray(function_score)) {
     const filters = function_score.functions?.map(({ filter }) => filter) ?? [];
     return [function_score.query, ...filters].filter((clause) => clause !== undefined);
   }
+  if (boosting !== undefined)
+    return [boosting.positive, boosting.negative].filter((clause) => clause !== undefined);
   const inner = bool
     ? [bool.must, bool.filter, bool.should, bool.must_not]
     : [dis_max?.queries ?? constant_score?.filter ?? (has_child ?? has_parent ?? nested)?.query];

@@ -16,6 +16,7 @@ import {
   hasService,
   range,
   type ServiceFilter,
+  type ServiceKind,
   selectedBenefit,
   selectedService,
   selectedShares,
@@ -57,7 +58,7 @@ export interface PlanFilter extends ServiceFilter {
 }
 
 /** Returns the filter as clauses for plan documents. Clauses for other documents are restricted to the organisation. */
-export function planClauses(filter: PlanFilter, earlier?: EarlierIndex): Query[] {
+export function planClauses(filter: PlanFilter & ServiceKind, earlier?: EarlierIndex): Query[] {
   const { org, variant, q, validOn, createdFrom, createdTo } = filter;
   const child = (type: string, clauses: readonly Query[]): Query => {
     return hasChild(type, { bool: { filter: [...clauses, ...ofOrg(org)] } });
@@ -74,6 +75,9 @@ export function planClauses(filter: PlanFilter, earlier?: EarlierIndex): Query[]
     ...joined('linkedService', selectedService(filter)),
     ...joined('planserviceCostShare', selectedShares(filter)),
   ];
+  const benefit = child('benefit', selectedBenefit(filter));
+  // Services of the older form have no codes.
+  const service = filter.isServiceCode ? benefit : anyOf([child('linkedPlanService', linked), benefit]);
   return [
     // One clause, so that Elasticsearch caches it.
     { bool: { filter: [{ term: { relation: 'plan' } }, ...ofOrg(org)] } },
@@ -91,9 +95,7 @@ export function planClauses(filter: PlanFilter, earlier?: EarlierIndex): Query[]
       ? []
       : [{ range: { validFrom: { lte: validOn } } }, inRangeOrAbsent('validTo', { gte: validOn })]),
     ...joined('planCostShare', shares),
-    ...(hasService(filter)
-      ? [anyOf([child('linkedPlanService', linked), child('benefit', selectedBenefit(filter))])]
-      : []),
+    ...(hasService(filter) ? [service] : []),
     ...(q === undefined
       ? []
       : [anyOf([typeBeginsWith(q), planHas(q, earlier), hasServiceNamed(q, org), hasBenefitNamed(q, org)])]),

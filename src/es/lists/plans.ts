@@ -4,6 +4,7 @@ import { readEarlierIndex } from './earlier-index.ts';
 import { countValues, type Facet, type FacetValue, readFacets, readValues } from './facets.ts';
 import { type PlanFilter, planClauses } from './plan-filter.ts';
 import { type PlanOrder, readPrice, toOrder } from './plan-order.ts';
+import { withServiceKind } from './service-code.ts';
 import { readServicePrices, type ServicePrice } from './service-price.ts';
 
 /** A plan in a list. */
@@ -63,11 +64,12 @@ const readIndexFor = async (search: Search, { q, org }: PlanFilter, bounds: Page
 /** Finds at most `limit` plans after a position. Throws `Failure('unavailable')`, also after `timeoutMs`. */
 export async function findPlans(
   search: Search,
-  filter: PlanFilter,
+  given: PlanFilter,
   order: PlanOrder,
   { after, ...bounds }: PlanPageBounds,
   counts: Counts,
 ): Promise<FoundPlans> {
+  const filter = await withServiceKind(search, given, bounds);
   const { score, sort } = toOrder(order, filter);
   const clauses = planClauses(filter, await readIndexFor(search, filter, bounds));
   const request = {
@@ -102,10 +104,11 @@ export async function findPlans(
 /** Finds the ids of at most `limit` plans, in any order. Throws like `findPlans`. */
 export async function findPlanIds(
   search: Search,
-  filter: PlanFilter,
+  given: PlanFilter,
   bounds: PageBounds,
   counts: Counts,
 ): Promise<{ readonly ids: readonly string[]; readonly counted: Counted }> {
+  const filter = await withServiceKind(search, given, bounds);
   // Hits would each run the inner searches of `q`. `map` avoids numbering all ids of the index after each refresh.
   const ids = {
     terms: { field: 'objectId', size: Math.max(bounds.limit, 1), execution_hint: 'map' as const },

@@ -15,11 +15,18 @@ export interface ServiceFilter {
   readonly serviceDeductibleMax?: number | undefined;
 }
 
+export interface ServiceKind {
+  /** Whether `service` is known to be no object's ID. The filter then finds the same plans with fewer joins. */
+  readonly isServiceCode?: boolean;
+}
+
 /**
  * Matches benefits that are drugs, to which the separate deductible of a plan applies: their codes have the word `drugs`,
  * as in `generic-drugs`. A `medical-service-drug` is given by a doctor, and paid like the visit.
  */
-const isDrug: Query = { regexp: { code: '(.*-)?drugs(-.*)?' } };
+const drugCode = /^(.*-)?drugs(-.*)?$/s;
+/** Lucene needs no anchors. */
+const isDrug: Query = { regexp: { code: drugCode.source.slice(1, -1) } };
 
 /** Whether the filter has conditions on a service. */
 export function hasService(filter: ServiceFilter): boolean {
@@ -27,19 +34,24 @@ export function hasService(filter: ServiceFilter): boolean {
 }
 
 /** Returns the conditions on one benefit. Only a fixed amount is a copay. */
-export function selectedBenefit(filter: ServiceFilter): Query[] {
-  const { service, serviceName, serviceCopayMin, serviceCopayMax } = filter;
+export function selectedBenefit(filter: ServiceFilter & ServiceKind): Query[] {
+  const { serviceName, serviceCopayMin, serviceCopayMax } = filter;
   const copay = range('copay', serviceCopayMin, serviceCopayMax);
   return [
     { term: { covered: true } },
     ...copay,
     ...(copay.length === 0 ? [] : [{ bool: { must_not: [{ exists: { field: 'coinsurance' } }] } }]),
-    ...(service === undefined
-      ? []
-      : [anyOf([{ term: { code: service.toLowerCase() } }, { term: { objectId: service } }])]),
+    ...benefitIdentity(filter),
     ...(serviceName === undefined ? [] : [nameIs(serviceName)]),
     ...benefitDeductible(filter),
   ];
+}
+
+/** Returns the conditions on a benefit that `service` sets. */
+function benefitIdentity({ service, isServiceCode }: ServiceFilter & ServiceKind): Query[] {
+  if (service === undefined) return [];
+  const hasCode = { term: { code: service.toLowerCase() } };
+  return [isServiceCode ? hasCode : anyOf([hasCode, { term: { objectId: service } }])];
 }
 
 /**
@@ -48,9 +60,11 @@ export function selectedBenefit(filter: ServiceFilter): Query[] {
  */
 function benefitDeductible({
   org,
+  service = '',
+  isServiceCode,
   serviceDeductibleMin: least,
   serviceDeductibleMax: most,
-}: ServiceFilter): Query[] {
+}: ServiceFilter & ServiceKind): Query[] {
   const [deductible] = range('deductible', least, most);
   const [drugDeductible] = range('drugDeductible', least, most);
   if (deductible === undefined || drugDeductible === undefined) return [];
@@ -61,10 +75,12 @@ function benefitDeductible({
     const plan = hasChild('planCostShare', { bool: { filter: [shares, ...ofOrg(org)] } });
     return { has_parent: { parent_type: 'plan', query: { bool: { filter: [plan, ...ofOrg(org)] } } } };
   };
-  const applies = anyOf([
-    { bool: { filter: [inPlanWith(deductible)], must_not: [isDrug] } },
-    { bool: { filter: [isDrug, inPlanWith(anyOf([drugDeductible, noSeparate]))] } },
-  ]);
+  const forCare = inPlanWith(deductible);
+  const forDrug = inPlanWith(anyOf([drugDeductible, noSeparate]));
+  const forCode = drugCode.test(service.toLowerCase()) ? forDrug : forCare;
+  const applies = isServiceCode
+    ? forCode
+    : anyOf([{ bool: { filter: [forCare], must_not: [isDrug] } }, { bool: { filter: [isDrug, forDrug] } }]);
   const none: Query = { term: { deductibleApplies: 'no' } };
   const isFree = (least ?? 0) <= 0;
   return [anyOf([{ bool: { filter: [applies], must_not: [none] } }, ...(isFree ? [none] : [])])];

@@ -24,9 +24,18 @@ const incomplete = (): Failure =>
 export class RefillGuard {
   readonly #store: Store;
   #lastKnown: Replacement | undefined;
+  #settledEpoch: string | undefined;
 
   constructor(store: Store) {
     this.#store = store;
+  }
+
+  /**
+   * The index's epoch as of the last `requireComplete`; undefined during a rebuild. It changes when a rebuild ends or the
+   * index is replaced, so within one epoch, only one version of Planbase writes to the index.
+   */
+  get settledEpoch(): string | undefined {
+    return this.#settledEpoch;
   }
 
   /**
@@ -49,7 +58,9 @@ export class RefillGuard {
   async #read(): Promise<Replacement | undefined> {
     const { redis, names } = this.#store;
     try {
-      const [id = null, refilling] = await redis.hmget(names.state, 'replacement', 'refilling');
+      const fields = ['replacement', 'refilling', 'epoch', 'rebuild'];
+      const [id = null, refilling, epoch, rebuild] = await redis.hmget(names.state, ...fields);
+      this.#settledEpoch = rebuild === null ? (epoch ?? '') : undefined;
       this.#lastKnown = { id, isRefilling: refilling !== null };
     } catch {
       // Searches also work while Redis is unreachable. No refill can begin or end without it.

@@ -1,0 +1,126 @@
+/**
+ * Translates a `has_child` of plans into a search for their tokens. Each step returns undefined if tokens cannot tell.
+ *
+ * No result contains `match_all` or `match_none`. Elasticsearch would simplify the clauses around those, and drop their
+ * inner hits.
+ */
+import type { FieldValue } from '../../plan/document/tree.ts';
+import type { Query } from '../client.ts';
+import { joinField, relations } from '../generated/mapping.ts';
+import { tree } from '../generated/tree.ts';
+import {
+  type Bounds,
+  type Condition,
+  listRequired,
+  mapBool,
+  readCondition,
+  readOnlyValue,
+} from './read-clauses.ts';
+import { codeField, copiedFields, type Subject, toPrefix, toPresenceToken, toToken } from './tokens.ts';
+
+const childRelations = new Map<string, readonly string[]>(Object.entries(relations));
+const isChildOf = (parent: string, child: string) => childRelations.get(parent)?.includes(child) === true;
+const isOnlyChild = (relation: string) =>
+  tree.children.some(({ list, node }) => !list && node.relation === relation);
+
+const hasToken = (token: string): Query => ({ term: { joinTokens: token } });
+const noPlan = hasToken('-');
+
+/** Matches plans whose tokens say that they have such an object. */
+export const hasObject = (subject: Subject): Query => hasToken(toPresenceToken(subject));
+
+/** The translation of one join. */
+export class Translation {
+  /** Whether the result is right only for plans in which no code repeats. */
+  needsUniqueCodes = false;
+  readonly #org: FieldValue | undefined;
+
+  /** @param org the organization to which the enclosing query restricts the plans, if any */
+  constructor(org: FieldValue | undefined) {
+    this.#org = org;
+  }
+
+  /** Matches plans in which some object of the relation `parent` matches the join. */
+  ofJoin(join: NonNullable<Query['has_child']>, parent = tree.relation): Query | undefined {
+    const { type, query = {}, score_mode = 'none', min_children, max_children } = join;
+    const isPlain = score_mode === 'none' && min_children === undefined && max_children === undefined;
+    if (!isPlain || !isChildOf(parent, type)) return undefined;
+    // A plan and its objects have the same organization. Testing it twice would cost half as much again.
+    const { ofOrg = [], others = [] } = Object.groupBy(listRequired(query), (clause) => {
+      const org = readOnlyValue(clause, '_org');
+      if (org === undefined) return 'others';
+      return org === this.#org ? 'implied' : 'ofOrg';
+    });
+    const found = this.#ofSomeObject(type, others);
+    return found && ofOrg.length > 0 ? { bool: { filter: [found, ...ofOrg] } } : found;
+  }
+
+  /** Matches plans in which one and the same object of this relation matches all clauses. */
+  #ofSomeObject(relation: string, clauses: readonly Query[]): Query | undefined {
+    const code = clauses
+      .map((clause) => readOnlyValue(clause, codeField))
+      .find((value) => fits(codeField, value));
+    const subject = { relation, ...(code !== undefined && { code }) };
+    const others = clauses.filter(
+      (clause) => code === undefined || readOnlyValue(clause, codeField) !== code,
+    );
+    const [first] = others;
+    if (first === undefined) return hasObject(subject);
+    if (others.length === 1) {
+      const condition = readCondition(first);
+      if (condition) return ofCondition(subject, condition);
+      if (first.has_child && code === undefined) return this.ofJoin(first.has_child, relation);
+    }
+    // Tokens do not say which object they come from, so several conditions need a subject that is only one object.
+    if (!isOnlyChild(relation)) {
+      if (code === undefined) return undefined;
+      this.needsUniqueCodes = true;
+    }
+    return this.#ofOneObject(subject, { bool: { filter: [{ match_all: {} }, ...others] } });
+  }
+
+  /** Tests each clause on its own. `match_all` becomes the test that the plan has the object. */
+  #ofOneObject(subject: Subject, query: Query): Query | undefined {
+    const { bool, has_child, has_parent } = query;
+    if (listRequired(query).length === 0) return hasObject(subject);
+    if (bool) return mapBool(bool, (clause) => this.#ofOneObject(subject, clause));
+    if (has_child && subject.relation === tree.relation) return this.ofJoin(has_child);
+    if (has_parent?.parent_type === tree.relation && isChildOf(tree.relation, subject.relation))
+      return this.#ofOneObject({ relation: tree.relation }, has_parent.query ?? {});
+    const org = readOnlyValue(query, '_org');
+    if (org !== undefined) return org === this.#org ? hasObject(subject) : query;
+    const condition = readCondition(query);
+    return condition && ofCondition(subject, condition);
+  }
+}
+
+/** Elasticsearch converts a value of another type, by rules that only the join applies. */
+const fits = (field: string, value: unknown) => typeof value === copiedFields.get(field);
+
+/** Matches plans in which some object of the subject meets a condition. */
+function ofCondition(subject: Subject, { field, values, bounds }: Condition): Query | undefined {
+  if (field === tree.id && !values && !bounds) return hasObject(subject);
+  if (field === joinField && values) return values.includes(subject.relation) ? hasObject(subject) : noPlan;
+  if (subject.relation === tree.relation || !copiedFields.has(field)) return undefined;
+  if (!(values ?? Object.values(bounds ?? {})).every((value) => fits(field, value))) return undefined;
+  // Only the tokens of numbers sort like their values.
+  if (bounds) return copiedFields.get(field) === 'number' ? ofRange(subject, field, bounds) : undefined;
+  if (field === codeField && subject.code !== undefined)
+    return !values || values.includes(subject.code) ? hasObject(subject) : noPlan;
+  if (!values) return { prefix: { joinTokens: toPrefix(subject, field) } };
+  const [token, ...more] = values.map((value) => toToken(subject, field, value));
+  if (token === undefined) return noPlan;
+  return more.length === 0 ? hasToken(token) : { terms: { joinTokens: [token, ...more] } };
+}
+
+/** Both ends need a bound, because the tokens of other fields lie beyond them. */
+function ofRange(
+  subject: Subject,
+  field: string,
+  { gt, gte = -Infinity, lt, lte = Infinity }: Bounds,
+): Query {
+  const toBound = (value: FieldValue) => toToken(subject, field, value);
+  const lower = gt === undefined ? { gte: toBound(gte) } : { gt: toBound(gt) };
+  const upper = lt === undefined ? { lte: toBound(lte) } : { lt: toBound(lt) };
+  return { range: { joinTokens: { ...lower, ...upper } } };
+}

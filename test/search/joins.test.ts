@@ -1,0 +1,207 @@
+import { afterAll, expect, test } from 'bun:test';
+import { bulk } from '../../src/es/bulk.ts';
+import { openSearch } from '../../src/es/client.ts';
+import { measureSearch } from '../../src/es/cost/search-cost.ts';
+import { planDocuments } from '../../src/es/documents.ts';
+import { tree } from '../../src/es/generated/tree.ts';
+import { ensureHidden } from '../../src/es/generation.ts';
+import { rewriteJoins } from '../../src/es/joins/rewrite.ts';
+import { planClauses } from '../../src/es/lists/plan-filter.ts';
+import { findPlans } from '../../src/es/lists/plans.ts';
+import { searchDocuments } from '../../src/es/search-documents.ts';
+import { Compilation } from '../../src/handlers/search/compilation.ts';
+import { compileSearch } from '../../src/handlers/search/request.ts';
+import { Names } from '../../src/names.ts';
+import { makeRandom } from '../../workshop/chaos/random.ts';
+import { amounts, codes, makeObject, makeSearch, orgs } from './random-joins.ts';
+
+/* The suite `evolution` also runs this file with a new child type, in a copy of the project that has no instance. */
+
+/** By default, the searches are always the same. Complete runs generate more of them, from the seed of the run. */
+const isComplete = process.env['PLANBASE_TEST_EVERYTHING'] === '1';
+const searches = isComplete ? 2_000 : 250;
+const seed = isComplete ? Number(process.env['PLANBASE_TEST_SEED'] ?? 1) : 1;
+
+const timeoutMs = 60_000;
+const { signal } = new AbortController();
+const [org] = orgs;
+const ofPlans = makeRandom(seed);
+// These IDs are of an import's kind, so some plans are indexed without their copay.
+const plans = Array.from({ length: 150 }, (_, at) => makeObject(ofPlans, ofPlans.pick(orgs), `x:${at}:2026`));
+const planIds = plans.map(({ objectId }) => objectId);
+
+/** Fills an index of its own. Returns one client that keeps all joins, and one that rewrites them. */
+async function openIndex(indexed, shards: number) {
+  const names = new Names(`test-${crypto.randomUUID().slice(0, 8)}`);
+  const open = () => openSearch(process.env['ELASTICSEARCH_URLS'].split(','), timeoutMs, names);
+  const [joining, rewriting] = [open(), Object.assign(open(), { hasTokens: () => true })];
+  const index = names.plans;
+  await ensureHidden(joining, { index, store: 'test', shards });
+  afterAll(async () => {
+    await joining.indices.delete({ index });
+    await Promise.all([joining.close(), rewriting.close()]);
+  });
+  // Only a shard with several segments needs the ordinals by which `runsJoin` recognizes a join.
+  for (const segment of [indexed.slice(0, 50), indexed.slice(50)]) {
+    const steps = segment.flatMap((plan) => {
+      const snapshot = {
+        plan: plan.objectId,
+        revision: '1',
+        body: JSON.stringify(plan),
+        bucket: 0,
+        checksum: 0,
+      };
+      const step = { action: 'index', index, routing: plan.objectId, version: '1' };
+      return planDocuments(snapshot).map(({ id, source }) => ({
+        ...step,
+        id,
+        source: JSON.stringify(source),
+      }));
+    });
+    await bulk({ search: joining }, steps);
+    await joining.indices.refresh({ index });
+  }
+  return { index, joining, rewriting };
+}
+
+const withUniqueCodes = (plan) => ({
+  ...plan,
+  benefits: plan.benefits.map((benefit, at) => ({ ...benefit, code: codes[at] })),
+});
+const mixed = await openIndex(plans, 2);
+const usual = await openIndex(plans.map(withUniqueCodes), 1);
+
+const compile = (body, caller = { org, all: false }) =>
+  compileSearch(new Compilation(caller), body, timeoutMs, true);
+
+async function find(search, request) {
+  const { hits, aggregations, reasons } = await searchDocuments(search, request, undefined, signal);
+  expect(reasons).toEqual([]);
+  // Elasticsearch adds an empty `meta` to an aggregation whose filter it has simplified. The API does not return it.
+  return JSON.parse(
+    JSON.stringify({ hits, aggregations }, (key, value) => (key === 'meta' ? undefined : value)),
+  );
+}
+
+async function list(search, filter) {
+  const bounds = { limit: plans.length, after: undefined, timeoutMs, signal };
+  const { items } = await findPlans(search, filter, 'objectId', bounds, { total: false, facets: [] });
+  return items.map(({ objectId }) => objectId);
+}
+
+test(`${searches} random searches have the same results with and without their joins`, async () => {
+  const random = makeRandom(seed);
+  const callers = [{ all: true }, ...orgs.map((each) => ({ org: each, all: false }))];
+  const rewrittenWithHits: string[] = [];
+  for (let count = 0; count < searches; count++) {
+    const body = makeSearch(random, planIds);
+    const request = compile(body, random.pick(callers));
+    const { rewriting, joining } = random.chance(0.8) ? mixed : usual;
+    const [found, expected] = await Promise.all([find(rewriting, request), find(joining, request)]);
+    expect(found, JSON.stringify(body)).toEqual(expected);
+    const sent = JSON.stringify(rewriteJoins(request).query);
+    if (sent.includes('constant_score') && found.hits.hits.length > 0) rewrittenWithHits.push(sent);
+  }
+  expect(rewrittenWithHits.length).toBeGreaterThan(searches / 5);
+  for (const { node } of tree.children)
+    expect(rewrittenWithHits.join()).toContain(`"joinTokens":"${node.relation}`);
+});
+
+test('random lists have the same plans with and without their joins', async () => {
+  const random = makeRandom(seed);
+  const { index, joining, rewriting } = mixed;
+  const amountNames = ['copay', 'deductible', 'serviceCopay', 'serviceDeductible'];
+  const parameters = amountNames.flatMap((name) => [`${name}Min`, `${name}Max`]);
+  const lists = searches / 4;
+  let withPlans = 0;
+  for (let count = 0; count < lists; count++) {
+    const id = random.pick(planIds) + random.pick(['-benefit0', '-linkedPlanService0-linkedService0']);
+    const given = parameters.filter(() => random.chance(0.25));
+    const filter = {
+      ...(random.chance(0.5) && { org }),
+      ...(random.chance(0.8) && { service: random.pick([...codes, 'GENERIC-DRUGS', id]) }),
+      ...Object.fromEntries(given.map((name) => [name, random.pick(amounts)])),
+    };
+    const query = { bool: { filter: planClauses(filter) } };
+    const { hits } = await joining.search({
+      index,
+      query,
+      size: plans.length,
+      sort: ['objectId'],
+      _source: false,
+    });
+    expect(await list(rewriting, filter), JSON.stringify(filter)).toEqual(hits.hits.map(({ _id }) => _id));
+    if (hits.hits.length > 0) withPlans += 1;
+  }
+  expect(withPlans).toBeGreaterThan(lists / 3);
+});
+
+/** A join first numbers all parents, and Elasticsearch keeps those ordinals as field data. */
+async function runsJoin(ask: () => Promise<unknown[]>): Promise<boolean> {
+  const { index, joining } = usual;
+  await joining.indices.clearCache({ index });
+  expect(await ask()).not.toBeEmpty();
+  const { _all } = await joining.indices.stats({ index, metric: 'fielddata' });
+  return _all.total.fielddata.memory_size_in_bytes > 0;
+}
+
+const cheap = { range: { copay: { lte: 50 } } };
+const allOf = (...filter) => ({ bool: { filter } });
+const hasChild = (type, query, options = {}) => ({ has_child: { type, query, ...options } });
+const cheapBenefit = (code, ...more) => allOf({ term: { code } }, cheap, ...more);
+const bySearch = (query) => async (search) => (await find(search, compile({ query }))).hits.hits;
+const byList = (filter) => (search) => list(search, { org, ...filter });
+
+test.each([
+  ['one benefit', bySearch(hasChild('benefit', cheapBenefit('specialist')))],
+  ['any benefit', bySearch(hasChild('benefit', cheap))],
+  [
+    'two benefits',
+    bySearch(allOf(...codes.slice(0, 2).map((code) => hasChild('benefit', cheapBenefit(code))))),
+  ],
+  [
+    'several values of a benefit',
+    bySearch(hasChild('benefit', cheapBenefit('specialist', { term: { covered: true } }))),
+  ],
+  [
+    'a benefit with inner hits',
+    bySearch(hasChild('benefit', cheapBenefit('specialist'), { inner_hits: {} })),
+  ],
+  [
+    'a copay two levels down',
+    bySearch(hasChild('linkedPlanService', hasChild('planserviceCostShare', cheap))),
+  ],
+  ["the parent's ID", bySearch({ has_parent: { parent_type: 'plan', query: { ids: { values: planIds } } } })],
+  ["a list's cost shares", byList({ copayMax: 50, deductibleMax: 50 })],
+  ["a list's service", byList({ service: 'specialist', serviceCopayMax: 50, serviceDeductibleMax: 50 })],
+  ["a list's drug", byList({ service: 'generic-drugs', serviceDeductibleMax: 50 })],
+])('a search by %s runs no join', async (_, ask) => {
+  expect({
+    rewritten: await runsJoin(() => ask(usual.rewriting)),
+    original: await runsJoin(() => ask(usual.joining)),
+  }).toEqual({ rewritten: false, original: true });
+});
+
+/** Searches like the API, with this much memory for costly searches. */
+function findWithin(maxBytes: number, request) {
+  usual.rewriting.budget = { maxBytes, take: async () => () => {} };
+  return find(usual.rewriting, { ...request, owner: org });
+}
+
+test('ranges of tokens count as memory, but never cause a search to be refused', async () => {
+  const should = Array.from({ length: 90 }, (_, lte) => ({ range: { copay: { lte } } }));
+  const request = compile({ query: hasChild('planCostShare', { bool: { should } }, { inner_hits: {} }) });
+  const maxBytes = 2 * measureSearch(request, 1).neededBytes;
+  expect(measureSearch(rewriteJoins(request), 1).neededBytes).toBeGreaterThan(maxBytes);
+  expect(await findWithin(maxBytes, request)).toEqual(await find(usual.joining, request));
+});
+
+test("a repeated search is answered from Elasticsearch's request cache", async () => {
+  const { index, joining } = usual;
+  const request = compile({ query: hasChild('benefit', cheap, { inner_hits: {} }) });
+  const countHits = async () => (await joining.indices.stats({ index }))._all.total.request_cache.hit_count;
+  const first = await findWithin(1e9, request);
+  const before = await countHits();
+  expect(await findWithin(1e9, request)).toEqual(first);
+  expect(await countHits()).toBe(before + 1);
+});

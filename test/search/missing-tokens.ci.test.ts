@@ -1,0 +1,76 @@
+import { expect, test } from 'bun:test';
+import { openSearch } from '../../src/es/client.ts';
+import { planDocuments } from '../../src/es/documents.ts';
+import { ensureGeneration } from '../../src/es/generation.ts';
+import { atEnd } from '../support/at-end.ts';
+import { holdSearches } from '../support/elasticsearch-proxy.ts';
+import { call, elasticsearch, until } from '../support/planbase.ts';
+import { planNumber } from '../support/plans.ts';
+import { openStack } from '../support/stack.ts';
+
+/* The test takes the place of the consumers, so that it can write plans as 1.2.0 does. Each test continues the last. */
+
+const stack = await openStack();
+atEnd(stack.stop);
+const { redis } = stack.redis.store;
+const { state, plans } = stack.names;
+const index = `${plans}-1`;
+const client = openSearch([elasticsearch], 60_000, stack.names);
+atEnd(() => client.close());
+await redis.hset(state, { store: 'own', live: index, epoch: 1 });
+await ensureGeneration(client, { index, store: 'own', shards: 1 });
+const proxy = holdSearches(/joinTokens/);
+const { url: base } = await stack.start('api', { ELASTICSEARCH_URLS: proxy.url });
+
+async function write(name: string, changes = {}): Promise<void> {
+  const plan = planNumber(name);
+  const snapshot = { plan: plan.objectId, revision: '1', body: JSON.stringify(plan), bucket: 0, checksum: 0 };
+  const operations = planDocuments(snapshot).flatMap(({ id, source }) => [
+    { index: { _id: id } },
+    { ...source, ...changes },
+  ]);
+  await client.bulk({ index, routing: plan.objectId, operations, refresh: true });
+}
+
+async function search(options = {}) {
+  const before = proxy.searches.length;
+  const query = { has_child: { type: 'planCostShare', query: { range: { copay: { gte: 1 } } } } };
+  const { total, cursor } = await (
+    await call('POST', '/v1/search', { base, body: { query, ...options } })
+  ).json();
+  const isJoined = proxy.searches.slice(before).some((sent) => sent.includes('has_child'));
+  return { total: total.value, isJoined, cursor };
+}
+
+const untilRewritten = () => until('the API uses tokens', 60_000, async () => !(await search()).isJoined);
+const paged = { size: 1, paged: true };
+
+test('the API rewrites a join when all plans have tokens, also for pages', async () => {
+  await write('a');
+  await untilRewritten();
+  expect(await search(paged)).toEqual({ total: 1, isJoined: false });
+});
+
+test('a plan without tokens is found as soon as a rebuild has begun', async () => {
+  await redis.hset(state, 'rebuild', 2);
+  await write('b', { joinTokens: undefined });
+  expect(await search()).toEqual({ total: 2, isJoined: true });
+});
+
+test('a plan without tokens is still found after the rebuild was abandoned', async () => {
+  await redis.multi().hdel(state, 'rebuild').hset(state, 'epoch', 3).exec();
+  proxy.searches.length = 0;
+  const totals = new Set();
+  await until('the API has counted the tokens, and does so again', 60_000, async () => {
+    totals.add((await search()).total);
+    return proxy.searches.filter((sent) => sent.includes('"joinTokens":"plan"')).length >= 2;
+  });
+  expect([...totals]).toEqual([2]);
+});
+
+test('pages that began before the repair of that plan keep their join', async () => {
+  const { cursor } = await search(paged);
+  await write('b');
+  await untilRewritten();
+  expect(await search({ ...paged, cursor })).toEqual({ total: 2, isJoined: true });
+});

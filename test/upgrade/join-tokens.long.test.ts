@@ -1,0 +1,76 @@
+import { expect, test } from 'bun:test';
+import { atEnd, makeFolder } from '../support/at-end.ts';
+import { runCommand } from '../support/command.ts';
+import { holdSearches } from '../support/elasticsearch-proxy.ts';
+import { call, indexingState, instance, until } from '../support/planbase.ts';
+import { planNumber } from '../support/plans.ts';
+import { launchRole, startRole } from '../support/role.ts';
+import { openStack } from '../support/stack.ts';
+import { isInClone, unpackService } from './unpack-service.ts';
+
+/** 1.2.0, the last release whose plans have no tokens. */
+const commit = '6a2ec5f1';
+const waitMs = 120_000;
+const query = { has_child: { type: 'planCostShare', query: { range: { copay: { gte: 1 } } } } };
+
+test.skipIf(!isInClone(commit))(
+  'the APIs of both versions find all plans through an upgrade and a rollback',
+  async () => {
+    const released = makeFolder();
+    await unpackService(commit, released);
+    const stack = await openStack({ LEASE_MS: '3000' }, released);
+    atEnd(stack.stop);
+    const proxy = holdSearches(/joinTokens/);
+    const [current, former] = await Promise.all([
+      startRole('api', { ...stack.settings, ELASTICSEARCH_URLS: proxy.url }),
+      ...['api', 'relay', 'search-consumer'].map((role) => stack.start(role)),
+    ]);
+    atEnd(() => current.stop());
+
+    const search = async ({ url }, options) =>
+      (await call('POST', '/v1/search', { base: url, body: { query, ...options } })).json();
+    const stored: string[] = [];
+
+    /** Writes another plan, and searches for all. Returns whether the current version used tokens. */
+    async function writeAndFind(): Promise<boolean> {
+      const body = planNumber(`n${stored.length}`);
+      await call('POST', '/v1/plans', { base: former.url, body });
+      stored.push(body.objectId);
+      await until(
+        'the plan is searchable',
+        waitMs,
+        async () => (await indexingState(body.objectId, former.url)) === 'searchable',
+      );
+      proxy.searches.length = 0;
+      const [found, foundByFormer] = await Promise.all([search(current), search(former)]);
+      expect(found).toMatchObject({ total: { value: stored.length } });
+      expect(found).toEqual({ ...foundByFormer, tookMs: found.tookMs });
+      return proxy.searches.some((sent) => sent.includes('planCostShare::copay'));
+    }
+
+    async function rebuildWith(folder: string): Promise<void> {
+      const rebuild = runCommand(['rebuild'], stack.settings, folder);
+      while (Bun.peek.status(rebuild) === 'pending') await writeAndFind();
+      expect(await rebuild).toMatchObject({ code: 0 });
+    }
+
+    await writeAndFind();
+    expect(await writeAndFind()).toBe(false);
+    const consumer = launchRole('search-consumer', stack.settings);
+    atEnd(() => consumer.stop());
+    await rebuildWith(instance.root);
+    // Unlike `until`, this loop ends at the first wrong answer.
+    let usesTokens = false;
+    while (!usesTokens) usesTokens = await writeAndFind();
+
+    // Each version continues the other's pages.
+    const paged = { size: 1, paged: true };
+    const first = await search(current, paged);
+    const second = await search(former, { ...paged, cursor: first.cursor });
+    const third = await search(current, { ...paged, cursor: second.cursor });
+    expect([first, second, third].map(({ hits }) => hits[0].objectId)).toEqual(stored.toSorted().slice(0, 3));
+
+    await rebuildWith(released);
+    expect(await writeAndFind()).toBe(false);
+  },
+);
