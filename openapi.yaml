@@ -674,6 +674,13 @@ paths:
       responses:
         '200':
           description: The matching documents.
+          headers:
+            Omitted-Relations:
+              description: >-
+                The relations that the search left out because it did not ask for them, separated by commas, such as
+                `benefit`. Their objects are hits only if the query names their IDs. Send `allRelations: true` to
+                include them. Absent if no relation was left out.
+              schema: { type: string }
           content:
             application/json:
               schema: { $ref: '#/components/schemas/SearchResult' }
@@ -5634,6 +5641,12 @@ components:
             The `cursor` from the previous page. Send it with the same request within five minutes of the first page.
             Aggregations are returned on the first page only.
           example: eyJvcGFxdWUiOnRydWV9
+        allRelations:
+          type: boolean
+          description: >-
+            Whether objects of every relation can be hits and count in aggregations, including relations that later
+            versions add. Defaults to false: benefits are then hits only if the query asks for them by relation, by ID,
+            or by a field that only they have.
     SearchQuery:
       type: object
       description: A query clause. Exactly one property must be set.

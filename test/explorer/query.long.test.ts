@@ -89,3 +89,20 @@ test('shows five plans at a time, and says if one was deleted since it was index
   await page.getByRole('button', { name: 'JSON' }).click();
   expect(JSON.parse(await page.locator('pre').innerText()).hits).toHaveLength(6);
 });
+
+test('finds a benefit by its name alone', async () => {
+  const benefit = {
+    _org: org,
+    objectId: `${org}:needles`,
+    objectType: 'benefit',
+    name: 'Acupuncture',
+    covered: true,
+  };
+  const plan = { ...planNumber(unique()), benefits: [benefit] };
+  stored.push(plan.objectId);
+  const body = JSON.stringify(plan, (key, value) => (key === '_org' ? org : value));
+  await fetch(`${api}/v1/plans`, { method: 'POST', headers: { ...headers, prefer: 'wait=30' }, body });
+  await run('{"query":{"match":{"name":"acupuncture"}}}');
+  await heading('1 hit in 1 plan');
+  await page.getByText(benefit.objectId).first().waitFor();
+});

@@ -145,3 +145,18 @@ test('benefits are hits only of searches that ask for them', async () => {
   const cheap = { bool: { filter: [named, { range: { copay: { gte: 30, lte: 30 } } }] } };
   expect(await search({ has_child: { type: 'benefit', query: cheap } })).toEqual(['plan']);
 });
+
+test.each([
+  ['does not ask for benefits says that it left them out', {}, { found: 0, omitted: 'benefit' }],
+  ['has allRelations finds benefits', { allRelations: true }, { found: 1, omitted: null }],
+  [
+    'asks for benefits leaves nothing out',
+    { query: { term: { code: `visit-${suffix}` } } },
+    { found: 1, omitted: null },
+  ],
+])('a search that %s', async (_, options, expected) => {
+  const query = { match_phrase: { name: `acupuncture ${suffix}` } };
+  const response = await call('POST', '/v1/search', { body: { query, ...options } });
+  const { hits } = await response.json();
+  expect({ found: hits.length, omitted: response.headers.get('omitted-relations') }).toEqual(expected);
+});

@@ -54,7 +54,7 @@ export const searchPlans: Handlers<Context>['searchPlans'] = async (request, con
         cursor = sealCursor(await readCursorKey(context.store), owner, { ...page, pointInTime, after });
       } else closePage(context, { ...page, pointInTime });
     }
-    const { inner } = compilation;
+    const { inner, omitted } = compilation;
     const options = { sorts: body.sort?.length ?? 0, source: body._source, inner, hasOrgs: caller.all };
     const total = toTotal(found.hits);
     const result: Schemas['SearchResult'] = {
@@ -67,7 +67,8 @@ export const searchPlans: Handlers<Context>['searchPlans'] = async (request, con
         search.aggs !== undefined && { aggregations: toAggregationResults(body.aggs, found.aggregations) }),
       ...(cursor !== undefined && { cursor }),
     };
-    return { status: 200, headers: {}, body: result };
+    const notice = omitted.length === 0 ? {} : { 'omitted-relations': omitted.join(', ') };
+    return { status: 200, headers: notice, body: result };
   } catch (error) {
     const isGone = error instanceof PointInTimeGoneError;
     // After another error, the client can repeat a request with a cursor. It has none for the first page.
@@ -81,8 +82,9 @@ export const searchPlans: Handlers<Context>['searchPlans'] = async (request, con
 async function openFirstPage(context: Context, principal: Principal): Promise<Cursor> {
   const slotId = context.cursors.open(chargedTo(context, principal));
   try {
+    const hasTokens = context.search.hasTokens();
     const pointInTime = await openPointInTime(context.search, cursorLifetimeMs);
-    return { slotId, pointInTime, expiresAtMs: Date.now() + cursorLifetimeMs };
+    return { slotId, pointInTime, hasTokens, expiresAtMs: Date.now() + cursorLifetimeMs };
   } catch (error) {
     context.cursors.close(slotId);
     throw error;

@@ -72,6 +72,8 @@ export class Compilation {
   readonly visible: Query | undefined;
   readonly faults: Fault[] = [];
   readonly inner = new Map<string, InnerHits>();
+  /** The relations that `scopeHits` has left out, because the search does not ask for them. */
+  omitted: readonly string[] = [];
   readonly #used = {
     clauses: 0,
     values: 0,
@@ -118,7 +120,8 @@ export class Compilation {
     const [child] = listRequiredChildren(query);
     if (child !== undefined) return this.#scopeTo(listParents(child), query);
     const relations = allRelations.filter((relation) => !isLater(relation) || this.#asked.has(relation));
-    if (relations.length === allRelations.length) return this.scope(query);
+    this.omitted = allRelations.filter((relation) => !relations.includes(relation));
+    if (this.omitted.length === 0) return this.scope(query);
     if (identifying.length === 0) return this.#scopeTo(relations, query);
     const hits = anyOf([{ terms: { relation: relations } }, ...identifying]);
     return this.scope({ bool: { must: [query], filter: [hits] } });

@@ -2,6 +2,7 @@ import { measureHit } from '../../es/cost/hit-size.ts';
 import type { DocumentSearch } from '../../es/search-documents.ts';
 import { compileAggregations } from './aggregations.ts';
 import { type Compilation, type Schemas, searchBounds } from './compilation.ts';
+import { allRelations } from './fields.ts';
 import { compileQuery } from './queries.ts';
 import { checkHighlight, compileFetch, compileHighlight, compileSort } from './result-options.ts';
 
@@ -27,6 +28,7 @@ export function compileSearch(
 ): DocumentSearch {
   const { query = { match_all: {} }, from = 0, sort, aggs, highlight, paged, cursor } = request;
   const size = readSize(request);
+  if (request.allRelations === true) to.ask(allRelations);
   const compiled = compileQuery(to, query, { at: '/query', depth: 1, noInnerHits: undefined });
   checkHighlight(to, highlight, '');
   checkHits(to, size, measureHit(request));

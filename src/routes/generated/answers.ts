@@ -432,7 +432,9 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
   searchPlans: {
     200: {
       mediaType: 'application/json',
-      headers: [],
+      headers: [
+        { name: 'omitted-relations', required: false, check: checks.checkNextLink },
+      ],
       content: { 'application/json': checks.checkSearchResult },
     },
     400: {

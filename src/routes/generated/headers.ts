@@ -34,6 +34,7 @@ export const responseHeaders: readonly string[] = [
   'indexing-state',
   'link',
   'location',
+  'omitted-relations',
   'preference-applied',
   'ratelimit',
   'ratelimit-policy',

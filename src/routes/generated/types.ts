@@ -3738,6 +3738,8 @@ export interface components {
              * @example eyJvcGFxdWUiOnRydWV9
              */
             cursor?: string;
+            /** @description Whether objects of every relation can be hits and count in aggregations, including relations that later versions add. Defaults to false: benefits are then hits only if the query asks for them by relation, by ID, or by a field that only they have. */
+            allRelations?: boolean;
         };
         /** @description A query clause. Exactly one property must be set. */
         SearchQuery: {
@@ -5783,6 +5785,8 @@ export interface operations {
             /** @description The matching documents. */
             200: {
                 headers: {
+                    /** @description The relations that the search left out because it did not ask for them, separated by commas, such as `benefit`. Their objects are hits only if the query names their IDs. Send `allRelations: true` to include them. Absent if no relation was left out. */
+                    "Omitted-Relations"?: string;
                     [name: string]: unknown;
                 };
                 content: {

@@ -10,6 +10,8 @@ export const expectedSince: Record<string, Record<string, (difference: Differenc
       request.startsWith('GET /v1/markets/') && at === '/headers/change-token',
     'a large search that can end no node is answered': ({ request, at, before, after }) =>
       request === 'POST /v1/search' && at === '/status' && before === 400 && after === 200,
+    'a search names the relations that it left out': ({ request, at, before }) =>
+      request === 'POST /v1/search' && at === '/headers/omitted-relations' && before === undefined,
   },
 };
 

@@ -1,5 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { baseUrl, toReason } from '../../api.ts';
+import { withAllRelations } from './all-relations.ts';
 import { toCurl } from './curl.ts';
 import { readSearch } from './read-search.ts';
 
@@ -16,7 +17,7 @@ export function Editor(props: {
   const input = useRef<HTMLTextAreaElement>(null);
   const findCursor = () => input.current?.selectionStart ?? 0;
   const copy = async () => {
-    const command = toCurl(baseUrl, readSearch(text, findCursor()));
+    const command = toCurl(baseUrl, withAllRelations(readSearch(text, findCursor())));
     try {
       await navigator.clipboard.writeText(command);
       setStatus('Copied. Set $TOKEN before you run it.');

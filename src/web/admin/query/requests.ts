@@ -2,12 +2,13 @@
 import type { Plan } from '../../../plan/types.ts';
 import { baseUrl, client, take } from '../../api.ts';
 import { readMe } from '../../session.ts';
+import { withAllRelations } from './all-relations.ts';
 import { type Contract, type Examples, readExamples } from './examples.ts';
 import type { SearchResult } from './hits.ts';
 
-/** Sends the text as it was typed, so that the API judges exactly what a program would send. */
+/** Sends the text without parsing it, so that the API judges exactly what a program would send. */
 export const search = (text: string, signal: AbortSignal): Promise<SearchResult> =>
-  take(client.POST('/v1/search', { body: {}, bodySerializer: () => text, signal }));
+  take(client.POST('/v1/search', { body: {}, bodySerializer: () => withAllRelations(text), signal }));
 
 /** Returns undefined if the user has no such plan. */
 export async function readPlan(objectId: string, signal: AbortSignal) {
