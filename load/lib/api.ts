@@ -26,6 +26,16 @@ export function createPlan(plan: Plan): string | undefined {
   return record(plan.objectId, send('POST', '/v1/plans', { name: 'create', expected: [201], body: plan }));
 }
 
+/** Creates a plan, and returns whether it became searchable before the response. */
+export function createSearchablePlan(plan: Plan): boolean {
+  const headers = { Prefer: 'wait=25' };
+  const response = send('POST', '/v1/plans', { name: 'create', expected: [201], headers, body: plan });
+  record(plan.objectId, response);
+  return check(response.headers['Indexing-State'], {
+    'create: searchable within 25 s': (state) => state === 'searchable',
+  });
+}
+
 export function replacePlan(plan: Plan, etag: string): string | undefined {
   const request = { name: 'replace', expected: [200], headers: { 'If-Match': etag }, body: plan };
   return record(plan.objectId, send('PUT', toPath(plan.objectId), request));
