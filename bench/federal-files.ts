@@ -98,7 +98,7 @@ export function copyToNextYear(paths: readonly string[]): Promise<string[]> {
 }
 
 /** Variants 00, 01 and 03 have the same cost sharing. */
-const toDesign = ({ number }: StandardPlan, variant: string): number =>
+export const toDesign = ({ number }: StandardPlan, variant: string): number =>
   number * 7 + (['00', '01', '03'].includes(variant) ? 0 : Number(variant));
 
 /** Returns a variant's deductible and out-of-pocket maximum for one person. A family's are twice as high. */
@@ -146,7 +146,7 @@ function* planRows(plans: readonly StandardPlan[]): Generator<string> {
   }
 }
 
-const benefitNames = [
+export const benefitNames = [
   ...groups
     .flatMap((group) => services.map((name) => name + group))
     .slice(0, federal.benefits - childDental.length),

@@ -1,8 +1,9 @@
 /** The plans of `federal-market.ts` as they are stored, with names as long as real ones. */
+import { toServiceCode } from '../src/insurance/rules/care/service-codes.ts';
 import { toObjectId } from '../src/plan/id.ts';
 import { states } from '../src/plan/states.ts';
 import type { Plan } from '../src/plan/types.ts';
-import { services } from './federal-files.ts';
+import { benefitNames, toDesign } from './federal-files.ts';
 import { federal, listPlans, type StandardPlan } from './federal-market.ts';
 
 export const org = 'example.com';
@@ -10,6 +11,16 @@ export const org = 'example.com';
 const brands = ['Larkspur', 'Juniper', 'Cedar Ridge', 'Green Heron', 'BlueStem', 'StoneBridge', 'Alder'];
 const products = ['Classic', 'Everyday', 'SaveWise Standard', 'Complete Choice', 'Value'];
 const extras = ['HSA', '+ Vision + Adult Dental', '($0 Virtual Urgent Care, No Referrals)'];
+
+const services = benefitNames.map((name) => ({ name, code: toServiceCode(name) }));
+
+/** Of seven benefits, one is not covered, two have coinsurance, and four have a copay of up to $95. */
+function toPrice(design: number) {
+  const kind = Math.floor(design / 3) % 7;
+  if (kind === 0) return { covered: false };
+  if (kind <= 2) return { covered: true, coinsurance: kind / 5, deductibleApplies: 'first' } as const;
+  return { covered: true, copay: (design % 20) * 5, deductibleApplies: kind === 3 ? 'first' : 'no' } as const;
+}
 
 const pick = (values: readonly string[], at: number) => values[at % values.length] ?? '';
 
@@ -19,7 +30,8 @@ export const listNamedPlans = () =>
     plan.variants.map((variant) => (benefits: number) => toPlan(plan, variant, benefits)),
   );
 
-function toPlan({ number, id, insurer, metalLevel }: StandardPlan, variant: string, benefits: number): Plan {
+function toPlan(plan: StandardPlan, variant: string, benefits: number): Plan {
+  const { number, id, insurer, metalLevel } = plan;
   const { planYear } = federal;
   const { code: state, areas } = insurer.state;
   const hiosPlanId = `${id}-${variant}`;
@@ -45,14 +57,11 @@ function toPlan({ number, id, insurer, metalLevel }: StandardPlan, variant: stri
     })),
     planCostShares: { ...part('costs'), objectType: 'membercostshare', deductible, copay: 90 },
     linkedPlanServices: [],
-    benefits: Array.from({ length: benefits }, (_, at) => ({
-      ...part(`service-${at}`),
+    benefits: services.slice(0, benefits).map((service, at) => ({
+      ...part(service.code),
       objectType: 'benefit',
-      code: `service-${at}`,
-      name: pick(services, at),
-      covered: true,
-      copay: ((number + at) % 10) * 10,
-      deductibleApplies: 'no',
+      ...service,
+      ...toPrice(toDesign(plan, variant) + at),
     })),
   };
 }

@@ -1,14 +1,10 @@
-/**
- * What the search box costs. Each side's code fills and searches an index of its own directly, because the rest of the
- * pipeline would take several times as long, and hide the difference.
- */
+/** What the search box costs. Each side's code fills and searches an index of its own directly. */
 import { join } from 'node:path';
 import { inGroups } from '../src/lib/groups.ts';
-import { Names } from '../src/names.ts';
-import type { Plan } from '../src/plan/types.ts';
 import type { Bench, Place } from './bench.ts';
 import { federal } from './federal-market.ts';
 import { cpuUsOfTrees, untilIdle } from './harness/cpu.ts';
+import { openOwnIndex } from './harness/own-index.ts';
 import { ownRoot } from './harness/processes.ts';
 import { median } from './harness/statistics.ts';
 import { type Findings, mapPair, type Pair, takeTurn, takeTurns } from './harness/turns.ts';
@@ -88,40 +84,16 @@ async function measure<Turn>(
 }
 
 /** Creates an index with the code of a checkout. */
-async function openSide({ elasticsearchUrl, started }: Place, root: string) {
-  const load = (file: string) => import(join(root, 'src/es', file));
-  const { openSearch }: typeof import('../src/es/client.ts') = await load('client.ts');
-  const { ensureGeneration }: typeof import('../src/es/generation.ts') = await load('generation.ts');
-  const { planDocuments }: typeof import('../src/es/documents.ts') = await load('documents.ts');
-  const { encodeSteps, sendBulk }: typeof import('../src/es/bulk.ts') = await load('bulk.ts');
-  const { findPlans }: typeof import('../src/es/lists/plans.ts') = await load('lists/plans.ts');
-  const timeoutMs = 60_000;
-  const search = openSearch([elasticsearchUrl], timeoutMs, new Names(root === ownRoot ? 'own' : 'other'));
-  started.defer(() => search.close());
+async function openSide(place: Place, root: string) {
+  const { findPlans }: typeof import('../src/es/lists/plans.ts') = await import(
+    join(root, 'src/es/lists/plans.ts')
+  );
+  const { search, write } = await openOwnIndex(place, root, root === ownRoot ? 'own' : 'other');
   search.hasWords = true;
-  const index = `${search.names.plans}-1`;
-  await ensureGeneration(search, { index, store: 'bench', shards: 1 });
-  const encode = (plan: Plan) => {
-    const snapshot = {
-      plan: plan.objectId,
-      revision: '1',
-      body: JSON.stringify(plan),
-      bucket: 0,
-      checksum: 0,
-    };
-    const step = { action: 'index', index, routing: plan.objectId, version: '1' } as const;
-    return encodeSteps(
-      planDocuments(snapshot).map(({ id, source }) => ({ ...step, id, source: JSON.stringify(source) })),
-    );
-  };
+  const timeoutMs = 60_000;
   const bounds = { limit: 20, after: undefined, timeoutMs, signal: new AbortController().signal };
   return {
-    async write(plans: readonly Plan[]) {
-      const failed = (await sendBulk({ search }, plans.map(encode), true)).find(
-        ({ result }) => result !== 'done',
-      );
-      if (failed !== undefined) throw new Error(`A document was not indexed: ${Bun.inspect(failed)}`);
-    },
+    write,
     async find(q: string) {
       const { items, counted } = await findPlans(search, { org, q }, 'objectId', bounds, {
         total: true,

@@ -4,6 +4,14 @@ import { listPids, readStat } from '../../local/proc/identity.ts';
 /** sysconf(_SC_CLK_TCK) is 100 on Linux. */
 const usPerTick = 10_000;
 
+/** Adds utime, stime, cutime, and cstime. The last two are those of child processes that have ended. */
+const toCpuUs = (stat: readonly string[] = []): number =>
+  stat.slice(11, 15).reduce((ticks, field) => ticks + Number(field), 0) * usPerTick;
+
+/** Returns the CPU time of these processes together. It omits descendants, and so is cheap enough for each request. */
+export const cpuUsOfProcesses = (pids: readonly number[]): number =>
+  pids.reduce((us, pid) => us + toCpuUs(readStat(pid)), 0);
+
 /**
  * Returns the CPU time that each process and its descendants have used, in microseconds, with a resolution of 10 ms.
  * RabbitMQ, for example, is a shell that starts an Erlang VM with its helpers.
@@ -12,9 +20,7 @@ export function cpuUsOfTrees(pids: readonly number[]): number[] {
   const stats = new Map(listPids().map((pid) => [pid, readStat(pid) ?? []]));
   const children = Map.groupBy(stats.keys(), (pid) => Number(stats.get(pid)?.[1]));
   const sum = (pid: number): number => {
-    // utime, stime, cutime and cstime; the last two are those of child processes that have ended.
-    const own = (stats.get(pid) ?? []).slice(11, 15).reduce((ticks, field) => ticks + Number(field), 0);
-    return own * usPerTick + (children.get(pid) ?? []).reduce((us, child) => us + sum(child), 0);
+    return toCpuUs(stats.get(pid)) + (children.get(pid) ?? []).reduce((us, child) => us + sum(child), 0);
   };
   return pids.map(sum);
 }

@@ -15,6 +15,8 @@ export interface Findings {
   readonly measures: readonly Measure[];
   /** What both sides have answered to the same questions, by the name of the question. */
   readonly answers: ReadonlyMap<string, Pair<unknown>>;
+  /** Further results of the same run, as text. */
+  readonly appendix?: string;
 }
 
 /** Works on one side after the other. They swap places in every turn, so that neither gains from going first. */
@@ -51,7 +53,7 @@ export const toMeasure = <Result>(
 ): Measure => ({ name, turns: turns.map((turn) => mapPair(turn, toFigure)) });
 
 /** Returns a table of the ratios, and says whether they compare the same work. */
-export function describeFindings({ measures, answers }: Findings, commit: string): string {
+export function describeFindings({ measures, answers, appendix }: Findings, commit: string): string {
   const rows = measures.map(({ name, turns }) => {
     const ratios = turns.map(([own, other]) => own / other);
     return [
@@ -69,7 +71,8 @@ export function describeFindings({ measures, answers }: Findings, commit: string
       ? `The answers are the same on both sides (${answers.size} compared).`
       : `Warning: ${differences.length} of ${answers.size} answers differ, so the ratios may compare different work. ` +
         `The first difference is in ${differences[0]} in ${commit}.`;
-  return `${table([['', 'here', commit, 'ratio', 'range', 'turns'], ...rows])}\n\n${verdict}`;
+  const ratios = table([['', 'here', commit, 'ratio', 'range', 'turns'], ...rows]);
+  return [ratios, verdict, ...(appendix === undefined ? [] : [appendix])].join('\n\n');
 }
 
 const isComposite = (value: unknown): value is Record<string, unknown> =>
