@@ -16,7 +16,7 @@ const plansPerBulk = 200;
 const sliceUs = 400_000;
 /** Until Java has compiled Elasticsearch's code, a search costs two to three times as much. */
 const warmUpSearches = 3_000;
-const warmUpSlices = 2;
+const warmUpSlices = 8;
 
 /** Each turn has a figure for each checkout, and then one for the plain query, if there is one. */
 interface Row {
