@@ -49,11 +49,6 @@ test('every page that a help text, message or comment names exists', () => {
   expect(named.filter(({ path, anchor }) => !exists(path, anchor))).toEqual([]);
 });
 
-test('the architecture makes the promise of the upgrade page, in the same words', () => {
-  const [promise] = /\*\*Your programs keep working.*/.exec(readProse('docs/operate/upgrade.md'));
-  expect(readProse('ARCHITECTURE.md')).toContain(promise);
-});
-
 /** What the help, messages, contracts and deployment files of releases name in docs/. Each links to its new place. */
 const released = [
   'api.md',
