@@ -124,6 +124,8 @@ export class TableWriter {
   /** Throws unless lines can take the place of a transaction that has failed. */
   #excuse([plan]: readonly Variants[], error: unknown): undefined {
     if (!(error instanceof ResponseError)) throw error;
+    // A token that may only read cannot try out a transaction. That says nothing about the import itself.
+    if (error.status === 403 && this.#terms.isDryRun) return;
     // A dry run must also work while the store is full.
     if (!refusals.includes(error.status) && !this.#terms.isDryRun)
       throw new ExplainedError(`The import cannot continue at ${plan?.label}: ${error.message}`);

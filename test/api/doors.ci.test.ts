@@ -278,6 +278,14 @@ test('a plan that is too large for a transaction is streamed, with a warning', a
   expect(await org.readDeductibles(0)).toEqual([1200, 1200, 1200]);
 });
 
+test('a dry run with a token that may only read shows the changes without a warning', async () => {
+  const org = await openOrg([start]);
+  const onlyReads = await token({ org: org.name, scope: 'plans:read' });
+  const { code, output, errors } = await org.run(toTables([raised]), ['--dry-run'], api, onlyReads);
+  expect({ code, output }).toEqual({ code: 0, output: expect.stringContaining('3 changed') });
+  expect(errors).not.toContain('transaction');
+});
+
 test('without transactions or the scope to read, variants are streamed, with a warning', async () => {
   const org = await openOrg([start]);
   const older = startProxy((path) =>
