@@ -1,4 +1,5 @@
 import { ExplainedError } from '../lib/explained-error.ts';
+import { splitMembers } from './gzip-members.ts';
 
 export type Chunks = AsyncIterable<Uint8Array>;
 
@@ -152,8 +153,11 @@ export function toStream(source: Chunks): ReadableStream<Uint8Array> {
 }
 
 async function* unpack(packed: Chunks): Chunks {
+  // Unlike browsers, Bun reads all members of a file by itself.
+  const members = 'Bun' in globalThis ? [packed] : splitMembers(packed);
   try {
-    yield* readStream(toStream(packed).pipeThrough(new DecompressionStream('gzip') as never));
+    for await (const member of members)
+      yield* readStream(toStream(member).pipeThrough(new DecompressionStream('gzip') as never));
   } catch (cause) {
     throw new ExplainedError('The gzip file is damaged or incomplete.', { cause });
   }

@@ -325,3 +325,17 @@ test('takes JSON, declares a year, and guards an import like the sheet, as one c
     ['Imported plans.json', 14],
   ]);
 });
+
+test('two gzip files that were joined are both read', async () => {
+  const header = 'plan,planYear,planName,planType,validFrom,deductible,benefit,covered';
+  const names = ['First part', 'Second part'];
+  const parts = names.map((name) =>
+    Bun.gzipSync(`${header}\n${unique()},2027,${name},PPO,2027-01-01,0,X-ray,yes\n`),
+  );
+  await page.goto(`${api}/explore#view=files`);
+  await page.reload();
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'plans.csv.gz', mimeType: 'application/gzip', buffer: Buffer.concat(parts) });
+  for (const name of names) await page.getByText(name).first().waitFor();
+});
