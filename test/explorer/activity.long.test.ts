@@ -56,11 +56,11 @@ test('lists change sets and single writes, and opens a row to its differences', 
   await row(/Beacon <b>0.*Matches the filing/).waitFor();
   const summaries = await page.locator('.event > summary').allInnerTexts();
   expect(summaries.map((text) => text.replaceAll(/\s+/g, ' ').replace(/^.*?[AP]M /, ''))).toEqual([
-    'ann Deleted Lone Star 1 variant',
-    'ann Created Lone Star 1 variant',
-    'ann Saved Beacon <b>0 Matches the filing 1 variant',
-    'ann Imported limits.csv 21 variants',
-    'ann Imported plans.xlsx 21 variants',
+    'ann Deleted Lone Star 1 write',
+    'ann Created Lone Star 1 write',
+    'ann Saved Beacon <b>0 Matches the filing 1 write',
+    'ann Imported limits.csv 21 writes',
+    'ann Imported plans.xlsx 21 writes',
   ]);
   const limits = row('limits.csv');
   await limits.locator('summary').click();
@@ -123,7 +123,7 @@ test('filters by person, plan, and dates, and redoes a change whose undo they hi
   await filter({ Through: '2001-01-01' });
   await page.getByText('No changes match these filters.').waitFor();
   await filter({ Person: 'ann', Plan: '99901TX0010013', Through: day });
-  await row(/limits.csv\s*21 variants/).waitFor();
+  await row(/limits.csv\s*21 writes/).waitFor();
   expect(await page.locator('details.event').count()).toBe(2);
 
   await filter({ Plan: lone.objectId, From: day });

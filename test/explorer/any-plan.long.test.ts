@@ -53,12 +53,14 @@ test('staff land on Plans, and can still start a quote', async () => {
 
 test("a pasted plan shows the API's errors at their places, and then opens as its tree", async () => {
   await follow('Plans');
-  await follow('New plan');
+  await follow('Add your first plan');
   await json.fill(text.replace('"copay": 175', '"copay": "high"'));
   await press('Add this plan');
   await press(`Line ${text.split('\n').findIndex((line) => line.includes('"copay": 175')) + 1}`);
   await expectGoodView(page);
+  expect((await page.getByRole('main').innerText()).match(/\/copay /g)).toHaveLength(1);
   await page.keyboard.type('175');
+  await page.getByRole('button', { name: /^Line/ }).waitFor({ state: 'detached' });
   await press('Add this plan');
   await tree.getByText('copay 175').waitFor();
   expect(await tree.locator('.object').count()).toBe(8);

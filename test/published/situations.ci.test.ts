@@ -173,6 +173,17 @@ describe.each(['en', 'es'])('in "%s"', (language) => {
     );
   });
 
+  test('a start that takes a life event keeps the deadline of open enrollment in the bar', async () => {
+    await open('2026-12-30', `zipCode=${houston}&lang=${language}&age=40&income=45000&start=2027-01-01`);
+    expect(await page.locator('.next').innerText()).toContain(either('January 15', '15 de enero'));
+  });
+
+  test('two Silver 94 plans without a deductible get no sentence about one plan or a whole deductible', async () => {
+    await open('2026-12-30', `zipCode=${houston}&lang=${language}&age=34&age=8&age=5&income=38000`);
+    await page.getByText(either('of the Silver 94 plans', 'de los planes Plata 94')).waitFor();
+    expect(await page.locator('.answer').innerText()).not.toMatch(/One is|Uno es|whole deductible/);
+  });
+
   test('Silver 87 is among the picks of someone who qualifies for it', async () => {
     await fillIn(july, language, houston, [27], '29000');
     await page.getByLabel('0–3').check();

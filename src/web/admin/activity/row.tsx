@@ -63,7 +63,7 @@ export function EventRow(props: {
               `${undone.isWhole ? 'Undone' : 'Partly undone'} ${toLater(undone.by.at, at)} by ${undone.by.actors.join(', ')}`}
           </span>
         </span>
-        <small class="count">{count(writeCount, 'variant')}</small>
+        <small class="count">{count(writeCount, 'write')}</small>
       </summary>
       {wasOpened && (
         <div class="card">

@@ -10,6 +10,7 @@ import { ConsolePage } from '../console/page.tsx';
 import { DownloadPlans, DownloadProblems, useDownload } from './download.tsx';
 import { Empty } from './empty.tsx';
 import { Facets } from './facets.tsx';
+import { FirstPlan } from './first-plan.tsx';
 import { Foot } from './foot.tsx';
 import { Interpretation, SearchForm } from './form.tsx';
 import { type Found, findPlans, maxFacetValues } from './load.ts';
@@ -65,7 +66,9 @@ export function SearchView({ query }: { readonly query: Query }) {
           <div aria-busy={loading.isOld}>
             <Reading found={found} />
             <Substitution found={found} />
-            {found.total === 0 ? (
+            {found.unmatched.includes('org') ? (
+              <FirstPlan />
+            ) : found.total === 0 ? (
               <Empty
                 query={shown}
                 filters={listFilters(shown, readWords(shown))}

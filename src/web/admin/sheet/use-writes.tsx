@@ -6,6 +6,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { newId, newUndoId } from '../../../change-sets/names.ts';
 import { count } from '../../../lib/count.ts';
 import { toReason } from '../../api.ts';
+import { listFaults } from './json/faults.ts';
 import type { Written } from './saves.ts';
 import { transact } from './store.ts';
 import { openTabStorage } from './tab-storage.ts';
@@ -92,8 +93,9 @@ export function useWrites(
 
 export type Writes = ReturnType<typeof useWrites>;
 
-function describe(report: Report): readonly [title: string, detail?: string] {
-  if (report.outcome === 'refused') return [`Not ${report.verb.toLowerCase()}.`, explain(report.error)];
+function describe(report: Report, showsJson: boolean): readonly [title: string, detail?: string] {
+  if (report.outcome === 'refused')
+    return [`Not ${report.verb.toLowerCase()}.`, explain(report.error, showsJson)];
   if (report.outcome === 'unknown')
     return [
       `It is unknown whether this was ${report.request.verb.toLowerCase()}.`,
@@ -104,10 +106,11 @@ function describe(report: Report): readonly [title: string, detail?: string] {
   return [written.length > 1 ? `${verb}: ${count(written.length, 'variant')}.` : `${verb}.`];
 }
 
-function explain(error: unknown): string {
+function explain(error: unknown, showsJson: boolean): string {
   if (hasProblem(error, 'precondition-failed')) return 'The plan has changed in the meantime. Try again.';
   if (hasProblem(error, 'already-exists'))
     return 'This plan already exists. Open it in Plans, or choose other IDs.';
+  if (showsJson && listFaults(error).length > 0) return 'Correct the errors that are listed below the JSON.';
   // The user sees a plan, and not the transaction around it.
   return toReason(error)
     .replaceAll('/writes/0/plan', '')
@@ -116,10 +119,12 @@ function explain(error: unknown): string {
 
 export function WriteReport(props: {
   readonly writes: Writes;
+  /** Whether the edited JSON is on the page, with its own list of errors. */
+  readonly showsJson?: boolean;
   readonly onUndo?: (written: readonly Written[]) => void;
   readonly onDismiss?: () => void;
 }) {
-  const { writes, onUndo, onDismiss } = props;
+  const { writes, showsJson = false, onUndo, onDismiss } = props;
   const { report } = writes;
   const text = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
@@ -127,7 +132,7 @@ export function WriteReport(props: {
     if (!document.activeElement?.matches('input, textarea')) text.current?.focus({ preventScroll: true });
   }, [report]);
   if (report === undefined) return null;
-  const [title, detail] = describe(report);
+  const [title, detail] = describe(report, showsJson);
   const isDone = report.outcome === 'done';
   return (
     <div class={isDone ? 'row report' : 'row report failed'}>

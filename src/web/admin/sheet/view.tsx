@@ -191,7 +191,7 @@ function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly o
         </div>
       </div>
       <SaveBar reason={reason} editor={editor} writes={writes} prepare={prepare}>
-        <WriteReport writes={writes} onUndo={undo} onDismiss={reload} />
+        <WriteReport writes={writes} showsJson={draft.json !== undefined} onUndo={undo} onDismiss={reload} />
       </SaveBar>
       <Sheet id="copy" label="Copy this plan" done="Cancel">
         <CreateForm originals={plans} />

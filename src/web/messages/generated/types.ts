@@ -144,6 +144,7 @@ export interface Texts {
   "Your 60 days to enroll ended on {day}.": { day: string | number };
   "We do not have the plans for {wanted}. These prices are for {year}.": { wanted: string | number; year: string | number };
   "Extra savings for your income": {  };
+  "Your income qualifies you for the lower deductibles and copays of the {level} plans.": { level: string | number };
   "One is {level}, because your income qualifies you for its lower deductible and copays.": { level: string | number };
   "Totals are estimates for care in the plan’s network.": {  };
   "Recalculate without {program}": { program: string | number };
@@ -457,6 +458,7 @@ export interface Texts {
   "Price one shared policy": {  };
   "A plan usually starts in the month after you choose it.": {  };
   "The Marketplace decides who qualifies.": {  };
+  "These plans end on December 31.": {  };
   "The whole deductible applies, and starts over in January.": {  };
   "After Medicaid or CHIP, you may have 90 days to enroll instead of 60.": {  };
   "Exemptions include a disability or serious illness, pregnancy, tribal membership, and caring for a child under 14 or a disabled person.": {  };
@@ -705,7 +707,7 @@ export interface Texts {
   "Medicaid and CHIP are open all year.": {  };
   "Members of a federally recognized tribe can enroll through the Marketplace in any month.": {  };
   "Networks differ, even among one insurer’s plans.": {  };
-  "Outside open enrollment": {  };
+  "Other ways to enroll": {  };
   "Pay stubs, W-2 forms or last year’s tax return": {  };
   "Search the insurer’s directory": {  };
   "See the dates at {site}": { site: string | number };

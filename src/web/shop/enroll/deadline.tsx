@@ -29,11 +29,11 @@ const describeDaysLeft = (count: number): string =>
     ? t('Today is the last day.')
     : t('{count, plural, one {You have # day left.} other {You have # days left.}}', { count });
 
-/** The ways to enroll outside open enrollment: 45 CFR 155.420(c) and (d). */
+/** The ways to enroll besides open enrollment, which may be under way: 45 CFR 155.420(c) and (d). */
 export function OtherWays({ market }: { readonly market: StateAndYear }) {
   return (
     <div>
-      <h3>{t('Outside open enrollment')}</h3>
+      <h3>{t('Other ways to enroll')}</h3>
       <ul class="points">
         <li>
           {t(

@@ -4,7 +4,7 @@ import type { Quote } from '../../../plan/types.ts';
 import type { Changes } from '../../address/query.ts';
 import { say, t } from '../../messages/language.ts';
 import { site } from '../../site.ts';
-import { toDayName } from '../../ui/deadline.ts';
+import { describeChance, toDayName } from '../../ui/deadline.ts';
 import { findExchange } from '../../ui/exchange.ts';
 import { PhoneLink, useHelpFor } from '../../ui/help.tsx';
 import { Link, OutLink } from '../../ui/parts.tsx';
@@ -28,6 +28,11 @@ export function NextStep(props: {
     <aside class="card next row" aria-label={t('Next step')}>
       <p>
         <b>{calendar.status === 'unknown' ? <OutLink href={exchange.url}>{title}</OutLink> : title}</b>
+        {calendar.status === 'other-start' && !calendar.instead.isAssumed && (
+          <small>
+            {t('Without one:')} {describeChance(calendar.instead)}
+          </small>
+        )}
         <small>
           {/* Only the exchange's help is known to be free. */}
           {site.phone === undefined ? t('Free help:') : t('Help:')}{' '}

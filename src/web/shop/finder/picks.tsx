@@ -28,6 +28,7 @@ export function Picks(props: { readonly query: Query; readonly quote: Quote; rea
   const title = titles[picks.length - 1];
   if (title === undefined) return <p class="heading">{describeCredit(quote)}</p>;
   const reduced = picks.find(({ isReducedSilver }) => isReducedSilver)?.item;
+  const areSeveralReduced = picks.filter(({ item }) => item.variant === reduced?.variant).length > 1;
   return (
     <section aria-labelledby="picks">
       <div class="heading">
@@ -49,9 +50,14 @@ export function Picks(props: { readonly query: Query; readonly quote: Quote; rea
       <BarKey />
       {reduced && (
         <small class="reason">
-          {t('One is {level}, because your income qualifies you for its lower deductible and copays.', {
-            level: describeLevel(reduced),
-          })}
+          {t(
+            areSeveralReduced
+              ? 'Your income qualifies you for the lower deductibles and copays of the {level} plans.'
+              : 'One is {level}, because your income qualifies you for its lower deductible and copays.',
+            {
+              level: describeLevel(reduced),
+            },
+          )}
         </small>
       )}
     </section>

@@ -5,8 +5,9 @@ import {
   listStarts,
 } from '../../../insurance/rules/enrollment/calendar.ts';
 import { type Day, toYear } from '../../../insurance/rules/enrollment/days.ts';
+import { hasDeductible } from '../../../insurance/rules/quote/has-deductible.ts';
 import { join } from '../../../insurance/rules/sentences.ts';
-import type { Quote } from '../../../plan/types.ts';
+import type { Quote, QuoteItem } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { toLaterIncome } from '../../address/shopper.ts';
 import { t } from '../../messages/language.ts';
@@ -21,10 +22,18 @@ interface Props {
 }
 
 /** Explains what is required for coverage from the quote's first day. It does not decide who qualifies. */
-export function Timing({ query, quote, calendar }: Props & { readonly calendar: Calendar }) {
+export function Timing(
+  props: Props & {
+    readonly calendar: Calendar;
+    /** The plans that are shown above it. */
+    readonly picked?: readonly QuoteItem[];
+  },
+) {
+  const { query, quote, calendar, picked = [] } = props;
   const { status, today, start, loss, nextYear } = calendar;
   const january = listStarts(today, loss?.lastCoveredDay).find((day) => day === nextYear.start);
   const isShort = (quote.months ?? 12) < 12;
+  const mentionsDeductible = picked.length === 0 || picked.some(hasDeductible);
   return (
     <>
       {loss && <Note text={describeLoss(loss, calendar)} />}
@@ -39,9 +48,11 @@ export function Timing({ query, quote, calendar }: Props & { readonly calendar: 
           {t('The Marketplace decides who qualifies.')}
         </Note>
       )}
-      {isShort && (
+      {isShort && (mentionsDeductible || january) && (
         <Note>
-          {t('The whole deductible applies, and starts over in January.')}{' '}
+          {mentionsDeductible
+            ? t('The whole deductible applies, and starts over in January.')
+            : t('These plans end on December 31.')}{' '}
           {january && <NextYear query={query} quote={quote} start={january} />}
         </Note>
       )}

@@ -1,5 +1,6 @@
 import { isMinor } from '../../../insurance/rules/expected/notes.ts';
 import { toYearCosts } from '../../../insurance/rules/expected/year-costs.ts';
+import { hasDeductible } from '../../../insurance/rules/quote/has-deductible.ts';
 import type { Plan } from '../../../plan/types.ts';
 import type { Query } from '../../address/query.ts';
 import { say, t } from '../../messages/language.ts';
@@ -32,7 +33,7 @@ export function Costs(props: {
           <CostBar of={costs} scale={toScale([offer.item])} />
           <Axis scale={toScale([offer.item])} />
           <BarKey />
-          {(costs.months ?? 12) < 12 && (
+          {(costs.months ?? 12) < 12 && hasDeductible(offer.item) && (
             <small>{t('The whole deductible applies, and starts over in January.')}</small>
           )}
           {offer.item.notes?.filter(isMinor).map((note) => (

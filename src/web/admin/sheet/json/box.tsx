@@ -1,25 +1,24 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { ProblemError } from '../../../problem.ts';
 import type { Writes } from '../use-writes.tsx';
+import { keepUncorrected, listFaults } from './faults.ts';
 import { type Fault, locateIn, type Mistake } from './text.ts';
 
 const minRows = 14;
 const maxMistakes = 20;
-const inPlan = /^\/writes\/0\/plan(?=\/|$)/;
 
-/** Returns what the API has refused in the plan. It stays while the user corrects one fault after another. */
-function useFaults({ report, isBusy }: Writes, isEdited: boolean): readonly Fault[] {
-  const [faults, setFaults] = useState<readonly Fault[]>([]);
+interface Refusal {
+  readonly text: string;
+  readonly faults: readonly Fault[];
+}
+
+/** Returns the text that the API has refused, and why. It stays while the user corrects one fault after another. */
+function useRefusal({ report, isBusy }: Writes, text: string, isEdited: boolean): Refusal | undefined {
+  const [refusal, setRefusal] = useState<Refusal>();
   useLayoutEffect(() => {
-    if (isBusy || !isEdited) setFaults([]);
-    else if (report?.outcome === 'refused' && report.error instanceof ProblemError)
-      setFaults(
-        (report.error.problem.errors ?? []).flatMap(({ pointer = '', detail }) =>
-          inPlan.test(pointer) ? { pointer: pointer.replace(inPlan, ''), detail } : [],
-        ),
-      );
+    if (isBusy || !isEdited) setRefusal(undefined);
+    else if (report?.outcome === 'refused') setRefusal({ text, faults: listFaults(report.error) });
   }, [report, isBusy, isEdited]);
-  return faults;
+  return refusal;
 }
 
 /** A plan's text with line numbers. Each mistake marks its line, and leads to it. */
@@ -32,7 +31,11 @@ export function JsonBox(props: {
   readonly onInput: (text: string) => void;
 }) {
   const { text, mistake } = props;
-  const faults = useFaults(props.writes, props.isEdited);
+  const refusal = useRefusal(props.writes, text, props.isEdited);
+  const faults = useMemo(
+    () => (refusal ? keepUncorrected(refusal.faults, refusal.text, text) : []),
+    [refusal, text],
+  );
   const mistakes = useMemo(() => {
     if (mistake !== undefined) return [mistake];
     return faults.length === 0 ? [] : faults.slice(0, maxMistakes).map(locateIn(text));
@@ -40,6 +43,10 @@ export function JsonBox(props: {
   const lines = text.split('\n').length;
   const numbers = useMemo(() => Array.from({ length: lines }, (_, at) => at + 1).join('\n'), [lines]);
   const box = useRef<HTMLDivElement>(null);
+  const list = useRef<HTMLUListElement>(null);
+  useLayoutEffect(() => {
+    if (faults.length > 0) list.current?.scrollIntoView({ block: 'nearest' });
+  }, [refusal]);
   const goTo = ({ offset, length }: Mistake, at: number) => {
     const input = box.current?.querySelector('textarea');
     input?.setSelectionRange(offset, offset + length);
@@ -66,7 +73,7 @@ export function JsonBox(props: {
           onInput={({ currentTarget }) => props.onInput(currentTarget.value)}
         />
       </div>
-      <ul aria-label="Errors" aria-live="polite">
+      <ul ref={list} aria-label="Errors" aria-live="polite">
         {mistakes.map((each, at) => (
           <li key={each.message}>
             <button type="button" class="link" onClick={() => goTo(each, at)}>

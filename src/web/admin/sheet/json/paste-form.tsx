@@ -35,7 +35,7 @@ export function PasteForm() {
         isReadOnly={writes.isLocked}
         onInput={edit}
       />
-      <WriteReport writes={writes} />
+      <WriteReport writes={writes} showsJson />
       <button
         type="button"
         class="go"
