@@ -1,5 +1,6 @@
 import type { Chunks } from '../../src/files/decode.ts';
 import { type PlanFile, unclosedArray } from '../../src/files/plan-file.ts';
+import { readJsonBytes } from '../../src/insurance/plan-files/json/zipped-json.ts';
 import type { PlanAtRevision } from '../../src/insurance/plan-files/table/plan-table.ts';
 
 /** Parses a line of a file: a plan, or one with its revision. */
@@ -10,7 +11,7 @@ export function parsePlan(line: string): PlanAtRevision {
 
 /** Opens a file, or without a path standard input. */
 export const openSource = (path: string | undefined): Chunks =>
-  path === undefined ? Bun.stdin.stream() : Bun.file(path).stream();
+  path === undefined ? Bun.stdin.stream() : readJsonBytes(Bun.file(path));
 
 /** Says so if the file lacks its end. Returns whether it is an incomplete export, which fails an import. */
 export function warnIfCut({ isCut, isUnclosed }: PlanFile): boolean {

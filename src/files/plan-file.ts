@@ -1,6 +1,7 @@
 import { type Line, readLines } from '../json/lines.ts';
 import { ExplainedError } from '../lib/explained-error.ts';
 import { type Chunks, peek, toStream, toUtf8 } from './decode.ts';
+import { explainWrapper, findJsonLine, planMark } from './misplaced-json.ts';
 import { splitJson } from './split-json.ts';
 
 /** How much of a file may show how its plans are written. */
@@ -47,15 +48,19 @@ export class PlanFile {
    * Yields each plan: one line of NDJSON, or one object of a list or of text with line breaks in it, whose `number` then
    * counts the plans.
    *
-   * @throws {ExplainedError} if the file does not begin like JSON
+   * @throws {ExplainedError} if the file does not begin like JSON, or has its plans inside another object
    */
   async *lines(): AsyncGenerator<Line, void, undefined> {
     const { beginning, whole } = await peek(
       toUtf8(this.#count()),
-      (bytes) => bytes.length >= maxBeginning || recognise(toText(bytes)) !== undefined,
+      (bytes) => bytes.length >= maxBeginning || showsForm(toText(bytes)),
     );
-    const form = recognise(toText(beginning)) ?? recognise(`${toText(beginning)}\n`) ?? 'objects';
-    const isArray = toText(beginning).trimStart().startsWith('[');
+    const text = toText(beginning);
+    const form = recognise(text) ?? recognise(`${text}\n`) ?? 'objects';
+    const [firstLine = ''] = text.trimStart().split('\n', 1);
+    const wrapper = explainWrapper(form === 'lines' ? firstLine : text);
+    if (wrapper !== undefined) throw new ExplainedError(wrapper);
+    const isArray = text.trimStart().startsWith('[');
     const rest = skip(isArray ? this.#watchArray(whole) : whole, this.#offset);
     const lines =
       form === 'lines'
@@ -105,6 +110,14 @@ function startsWith(bytes: Uint8Array, start: Uint8Array): boolean {
   return start.every((byte, index) => bytes[index] === byte);
 }
 
+/** Whether a beginning is long enough to show how the plans are written, or why they cannot be read. */
+function showsForm(beginning: string): boolean {
+  const hasPlan = planMark.test(beginning);
+  if (!/^\s*[[{]/.test(beginning)) return hasPlan;
+  const form = recognise(beginning);
+  return form === 'lines' || (form === 'objects' && hasPlan);
+}
+
 /**
  * Returns whether each plan is on a line of its own, or an object anywhere in the text. Undefined if the beginning is too
  * short to tell.
@@ -117,7 +130,7 @@ function recognise(beginning: string): 'lines' | 'objects' | undefined {
   const end = text.indexOf('\n');
   if (end === -1) return undefined;
   const first = text.slice(0, end).trimEnd();
-  if (!text.startsWith('{')) throw notJson(first);
+  if (!text.startsWith('{')) throw notJson(first, findJsonLine(beginning));
   if (isJson(first.replace(/,$/, ''))) return 'lines';
   const next = text.slice(end).trimStart();
   if (next === '') return undefined;
@@ -127,11 +140,15 @@ function recognise(beginning: string): 'lines' | 'objects' | undefined {
 
 export class NotJsonError extends ExplainedError {}
 
-function notJson(first: string): NotJsonError {
+function notJson(first: string, jsonLine: number | undefined): ExplainedError {
+  if (jsonLine !== undefined)
+    return new ExplainedError(
+      `The file has a comment or other text above its JSON. Remove everything before line ${jsonLine}.`,
+    );
   const isTable = /[,;\t]/.test(first) && !first.startsWith('<');
   return new NotJsonError(
     isTable
-      ? 'The text looks like a table (CSV). Pass its file name instead of using standard input.'
+      ? 'The text looks like a table (CSV). A table needs a header row, and must be given by its file name.'
       : 'The file does not begin with a JSON object or list. Convert it to JSON, with plans as in the example of POST /v1/plans.',
   );
 }

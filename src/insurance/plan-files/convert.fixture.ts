@@ -8,9 +8,20 @@ import { mergeStated, type StatedPlan } from './stated-plan.ts';
 
 /** Converts files. Returns valid plans, and what an import says about the files. */
 export async function convertFiles(files: Readonly<Record<string, string | Uint8Array>>, needsPlan = false) {
+  const { plans, said } = await convertUnchecked(files, needsPlan);
+  for (const plan of plans) expect(checkPlan(plan)).toEqual([]);
+  return { plans, said };
+}
+
+/** The same, but the plans may be invalid. Also returns the IDs of those that lack a required value. */
+export async function convertUnchecked(
+  files: Readonly<Record<string, string | Uint8Array>>,
+  needsPlan = false,
+) {
   const said: string[] = [];
   const say = (text: string) => said.push(text);
   const plans: Plan[] = [];
+  const incomplete: string[] = [];
   const named = Object.entries(files).map(([name, content]) => new File([content as BlobPart], name));
   const opened = await openFiles(named);
   for await (const item of opened?.read({ org: 'example.com', needsPlan }) ?? []) {
@@ -19,10 +30,10 @@ export async function convertFiles(files: Readonly<Record<string, string | Uint8
     if (item.kind !== 'plan') continue;
     const { plan, cells } = mergeStated(item.plan);
     for (const cell of cells) say(describe(cell));
-    if (plan !== undefined) plans.push(plan);
+    if (plan === undefined) incomplete.push(item.plan.id);
+    else plans.push(plan);
   }
-  for (const plan of plans) expect(checkPlan(plan)).toEqual([]);
-  return { plans, said };
+  return { plans, said, incomplete };
 }
 
 /** Returns the plans that files state. */

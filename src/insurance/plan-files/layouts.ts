@@ -1,8 +1,10 @@
 import { type NamedFile, nameOf } from '../../files/decode.ts';
 import { ExplainedError } from '../../lib/explained-error.ts';
 import { nameTable } from '../sheets/row.ts';
-import { openTables, type Table } from '../sheets/table.ts';
+import { explainQuotedLines } from '../sheets/stray-quotes.ts';
+import { listWarnings, openTables, type Table } from '../sheets/table.ts';
 import { cmsFiles } from './cms/layout.ts';
+import { findZippedJson } from './json/zipped-json.ts';
 import type { Item, Layout, ReadOptions } from './layout.ts';
 import { requiredColumns } from './table/columns.ts';
 import { simpleTables } from './table/layout.ts';
@@ -30,7 +32,7 @@ export async function openFiles(files: readonly NamedFile[]): Promise<PlanFiles 
   const found = new Map<Layout, Table[]>();
   const notes: string[] = [];
   for (const file of files) {
-    const tables = await openTables(file);
+    const tables = (await findZippedJson(file)) ? undefined : await openTables(file);
     if (tables === undefined && files.length === 1) return undefined;
     if (tables === undefined)
       throw new ExplainedError(`${nameOf(file)} is not a table. Import it by itself.`);
@@ -40,10 +42,15 @@ export async function openFiles(files: readonly NamedFile[]): Promise<PlanFiles 
       if (layout === undefined) skipped.push(table);
       else found.set(layout, [...(found.get(layout) ?? []), table]);
     }
-    if (skipped.length === tables.length) throw new ExplainedError(explainSkipped(nameOf(file), skipped));
+    const warnings = skipped.flatMap((table) => [...(table.warnings ?? [])]);
+    if (skipped.length === tables.length)
+      throw new ExplainedError([explainSkipped(nameOf(file), skipped), ...warnings].join(' '));
+    notes.push(...warnings);
     for (const table of skipped) {
       // A workbook may have other sheets, such as instructions.
-      const reason = explainUnreadLayout(table) ?? (table.sheet === undefined ? hasNoHeader : undefined);
+      const reason =
+        explainUnreadLayout(table) ??
+        (table.sheet === undefined ? (explainQuotedLines(table) ?? hasNoHeader) : undefined);
       if (reason !== undefined) notes.push(`${nameTable(table)} was skipped. It ${reason}`);
     }
   }
@@ -59,8 +66,7 @@ export async function openFiles(files: readonly NamedFile[]): Promise<PlanFiles 
       for (const text of notes) yield { kind: 'note', text };
       for (const [layout, tables] of found) {
         yield* layout.read(tables, options);
-        for (const text of tables.flatMap((table) => table.describeCut?.() ?? []))
-          yield { kind: 'note', text };
+        for (const text of listWarnings(tables)) yield { kind: 'note', text };
       }
     },
   };
@@ -75,7 +81,7 @@ function findLayout(table: Table): Layout | undefined {
 /** Says why no table of a file can be imported. */
 function explainSkipped(file: string, tables: readonly Table[]): string {
   for (const table of tables) {
-    const reason = explainUnreadLayout(table);
+    const reason = explainUnreadLayout(table) ?? explainQuotedLines(table);
     if (reason !== undefined) return `${table.file} ${reason}`;
   }
   return `${file} ${hasNoHeader}`;

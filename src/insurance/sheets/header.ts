@@ -1,6 +1,9 @@
 /** Finds the header of a table, and reads the rows below it. */
+import { ExplainedError } from '../../lib/explained-error.ts';
+import { type IsHeader, JoinedTables } from './joined-tables.ts';
 import { type Notation, NotationFinder } from './notation.ts';
-import { type Cell, type TableRow, textOf } from './row.ts';
+import { type Cell, nameTable, type TableRow, textOf } from './row.ts';
+import { checkHeader, QuoteCheck, type QuoteFinding } from './stray-quotes.ts';
 import type { Table } from './table.ts';
 
 export interface Header {
@@ -12,8 +15,7 @@ export interface Header {
   readonly above: readonly string[];
 }
 
-/** Normalizes a column name: `Plan Year`, `plan_year` and `PLAN-YEAR` are `planyear`. */
-export const squash = (name: string): string => name.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
+export { squash } from './squash.ts';
 
 /**
  * Returns the first row with the most known column names; undefined if none has two. Titles and group headings above
@@ -35,29 +37,57 @@ export interface Frame {
   readonly row: number;
   readonly columns: ReadonlyMap<string, number>;
   readonly notation?: Notation;
+  /** Recognizes a further header with other columns, at which the table is refused. */
+  readonly isHeader?: IsHeader;
+  /** Gets the row of each further header with the same columns, which is skipped. */
+  readonly onRepeatedHeader?: (row: number) => void;
 }
 
 const isBlank = (cell: Cell): boolean => textOf(cell) === '';
 
-/** Yields the rows below the header, except blank ones. */
+/**
+ * Yields the rows below the header, except blank ones.
+ *
+ * @throws {ExplainedError} if a quotation mark has swallowed rows, or a table with other columns follows
+ */
 export async function* readRows(table: Table, frame: Frame): AsyncGenerator<TableRow, void, undefined> {
   for await (const rows of readBatches(table, frame)) yield* rows;
 }
 
 /** Like `readRows`, but many rows at a time: millions of awaits would take seconds. */
 export async function* readBatches(table: Table, frame: Frame): AsyncGenerator<TableRow[], void, undefined> {
-  const { file, sheet } = table;
+  const { file, sheet, delimiter } = table;
   const { columns, notation } = frame;
+  const header = table.beginning[frame.row - 1] ?? [];
+  const quotes = delimiter === undefined ? undefined : new QuoteCheck(header, delimiter);
+  const inHeader = checkHeader(table, frame.row);
+  if (inHeader !== undefined) report(table, frame.row, inHeader);
+  const joined = new JoinedTables(header, frame.isHeader);
   let row = 0;
   for await (const batch of table.batches()) {
     const rows: TableRow[] = [];
-    for (const cells of batch) {
+    for (const written of batch) {
       row++;
-      if (row <= frame.row || cells.every(isBlank)) continue;
-      rows.push({ cells, columns, notation, place: { file, sheet, row } });
+      if (row <= frame.row || written.every(isBlank)) continue;
+      const finding = quotes?.check(written);
+      if (finding !== undefined) report(table, row, finding);
+      const place = { file, sheet, row };
+      const cells = joined.align(written, place);
+      if (cells === undefined) frame.onRepeatedHeader?.(row);
+      else rows.push({ cells, columns, notation, place });
     }
     yield rows;
   }
+}
+
+const maxWarnings = 10;
+
+function report(table: Table, row: number, { text, hasLostRows }: QuoteFinding): void {
+  const message = `${nameTable(table)} row ${row} ${text}.`;
+  if (hasLostRows) throw new ExplainedError(message);
+  const { warnings } = table;
+  if (warnings === undefined || warnings.has(message)) return;
+  warnings.add(warnings.size < maxWarnings ? message : `${nameTable(table)} has more such rows.`);
 }
 
 /**

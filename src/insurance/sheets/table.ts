@@ -1,9 +1,10 @@
 import { type Chunks, type NamedFile, nameOf, readChunks, toHex, toUtf8 } from '../../files/decode.ts';
+import { findJsonLine } from '../../files/misplaced-json.ts';
 import { ExplainedError } from '../../lib/explained-error.ts';
 import { CsvEnd } from './csv-end.ts';
 import type { Cell } from './row.ts';
 import { type EndsRow, readWorkbook, saveAsXlsx } from './workbook.ts';
-import { openZip, type ZipEntry } from './zip.ts';
+import { findEntryKind, openZip, verifyEntry, type ZipEntry } from './zip.ts';
 
 type Rows = readonly (readonly Cell[])[];
 
@@ -16,6 +17,8 @@ export interface Table {
   readonly delimiter?: string;
   /** Returns a warning if the file seems to end within a row. Known when all rows were read. */
   readonly describeCut?: () => string | undefined;
+  /** Collects what else people should know about the file, while it is opened and read. */
+  readonly warnings?: Set<string>;
   /** The first rows, among which the header must be. */
   readonly beginning: Rows;
   /**
@@ -48,10 +51,14 @@ export async function openTables(file: NamedFile): Promise<readonly Table[] | un
   return delimiter === undefined ? undefined : [await openCsv(read, name, delimiter)];
 }
 
+/** Returns the warnings about tables whose rows have been read. */
+export const listWarnings = (tables: readonly Table[]): string[] =>
+  tables.flatMap(({ warnings = [], describeCut }) => [...warnings].concat(describeCut?.() ?? []));
+
 const toBytes = async (file: Blob | Uint8Array): Promise<Uint8Array> =>
   file instanceof Uint8Array ? file : new Uint8Array(await file.arrayBuffer());
 
-async function openIfZip(file: Blob | Uint8Array, name: string): Promise<ZipEntry[] | undefined> {
+export async function openIfZip(file: Blob | Uint8Array, name: string): Promise<ZipEntry[] | undefined> {
   const mark = toHex(await toBytes(file.slice(0, 4)));
   if (mark === '504b0304' || mark === '504b0506') return await openZip(file, name);
   if (mark !== 'd0cf11e0') return undefined;
@@ -64,7 +71,7 @@ async function openIfZip(file: Blob | Uint8Array, name: string): Promise<ZipEntr
 }
 
 /** OpenDocument files have a `mimetype`; `readWorkbook` says what to do with them. */
-const isWorkbook = (entries: readonly ZipEntry[]): boolean =>
+export const isWorkbook = (entries: readonly ZipEntry[]): boolean =>
   entries.some(({ path }) => path === '[Content_Types].xml' || path === 'mimetype');
 
 async function openWorkbook(entries: readonly ZipEntry[], name: string): Promise<Table[]> {
@@ -74,26 +81,26 @@ async function openWorkbook(entries: readonly ZipEntry[], name: string): Promise
   return tables;
 }
 
-/** Files to skip: those that macOS and Excel add to a folder, and publishers' documentation. */
-const isExtra = (path: string): boolean =>
-  /(?:^|\/)(?:__MACOSX\/|\.[^./]|~\$)|read[ _-]?me[^/]*$/i.test(path);
-
 async function openArchive(entries: readonly ZipEntry[], archive: string): Promise<Table[]> {
   const tables: Table[] = [];
-  for (const entry of entries.filter(({ path }) => !isExtra(path))) {
+  for (const entry of entries) {
+    const kind = findEntryKind(entry);
     const name = `${archive}/${entry.path}`;
-    if (/\.(?:zip|gz)$/i.test(name))
+    if (kind === 'archive')
       throw new ExplainedError(`${archive} contains another archive, ${entry.path}. Unpack it first.`);
-    if (/\.(?:xls[xmb]?|ods)$/i.test(name)) tables.push(...(await openInnerWorkbook(entry, name)));
-    else if (/\.(?:csv|tsv|txt)$/i.test(name)) {
-      // The checksum comes last, and by then an import would have stored damaged rows.
-      for await (const _ of entry.read());
+    if (kind === 'workbook') tables.push(...(await openInnerWorkbook(entry, name)));
+    else if (kind === 'csv') {
+      await verifyEntry(entry);
       tables.push(await openCsv(entry.read, name, (await sniffDelimiter(entry.read(), name)) ?? ','));
     }
   }
   if (tables.length === 0)
     throw new ExplainedError(
       `${archive} contains no CSV or xlsx file. Unpack other files, such as JSON, first.`,
+    );
+  for (const { path } of entries.filter((entry) => findEntryKind(entry) === 'json'))
+    tables[0]?.warnings?.add(
+      `${archive}/${path} was skipped, because JSON is not read together with tables. If it has plans, import it by itself.`,
     );
   return tables;
 }
@@ -159,13 +166,14 @@ async function sniffDelimiter(source: Chunks, name: string): Promise<string | un
     const remedy = 'import the CMS Public Use Files (PUFs) or a simple table instead';
     throw new ExplainedError(`${name} is ${kind}, which Planbase does not read: ${remedy}.`);
   }
-  return findDelimiter(text.trimStart());
+  if (/^\s*[[{]/.test(text) || findJsonLine(text) !== undefined) return undefined;
+  // A file whose lines are wholly in quotes is a table, too, so that its reader can say what is wrong with it.
+  return findDelimiter(text.replaceAll(/"[^"]*"/g, 'text')) ?? findDelimiter(text.replaceAll('"', ''));
 }
 
 /** Returns the delimiter that splits the most words in one of the first lines. Amounts have commas, too; a header has none. */
 function findDelimiter(text: string): string | undefined {
-  if (/^[[{]/.test(text)) return undefined;
-  const lines = text.replaceAll(/"[^"]*"/g, 'text').split(/\r?\n|\r/, maxRowsAboveHeader + 1);
+  const lines = text.trimStart().split(/\r?\n|\r/, maxRowsAboveHeader + 1);
   const countWords = (line: string, delimiter: string) =>
     line.split(delimiter).filter((cell) => /^[a-z]/i.test(cell.trim())).length;
   let best: { delimiter?: string; words: number } = { words: 1 };
@@ -187,5 +195,5 @@ export async function toTable(
     beginning.push(...rows.slice(0, maxRowsAboveHeader + 1 - beginning.length));
     if (beginning.length > maxRowsAboveHeader) break;
   }
-  return { file, sheet, beginning, batches };
+  return { file, sheet, beginning, batches, warnings: new Set() };
 }

@@ -57,6 +57,24 @@ export async function openZip(archive: Blob | Uint8Array, name: string): Promise
   }));
 }
 
+/** Files to skip: those that macOS and Excel add to a folder, and publishers' documentation. */
+const isExtra = (path: string): boolean =>
+  /(?:^|\/)(?:__MACOSX\/|\.[^./]|~\$)|read[ _-]?me[^/]*$/i.test(path);
+
+/** Says by its name what an entry is; undefined if it is of no use to an import. */
+export function findEntryKind({ path }: ZipEntry): 'archive' | 'workbook' | 'csv' | 'json' | undefined {
+  if (isExtra(path)) return undefined;
+  if (/\.(?:zip|gz)$/i.test(path)) return 'archive';
+  if (/\.(?:xls[xmb]?|ods)$/i.test(path)) return 'workbook';
+  if (/\.(?:csv|tsv|txt)$/i.test(path)) return 'csv';
+  return /\.(?:json|ndjson|jsonl)$/i.test(path) ? 'json' : undefined;
+}
+
+/** Reads an entry ahead of its use. The checksum comes last, and by then an import would have stored damaged plans. */
+export async function verifyEntry(entry: ZipEntry): Promise<void> {
+  for await (const _ of entry.read());
+}
+
 async function* unpack(file: FileEntry, name: string): Chunks {
   let controller: TransformStreamDefaultController | undefined;
   const { readable, writable } = new TransformStream<Uint8Array, Uint8Array>({

@@ -2,6 +2,7 @@
 import { ExplainedError } from '../../../lib/explained-error.ts';
 import { groupBy } from '../../../lib/group-by.ts';
 import { type Header, readRows } from '../../sheets/header.ts';
+import { toSecondTableError } from '../../sheets/joined-tables.ts';
 import { NotationFinder } from '../../sheets/notation.ts';
 import { nameTable, type TableRow, textOf } from '../../sheets/row.ts';
 import type { Table } from '../../sheets/table.ts';
@@ -9,7 +10,7 @@ import { type Layout, recognizeLayout } from '../layouts/layout.ts';
 import { type Purpose, toBase, toPerson } from './columns.ts';
 import type { Correction } from './corrections.ts';
 import { createDayReader, type DayReader, splitDates } from './dates.ts';
-import { listHintRows, nameColumns } from './header-rows.ts';
+import { isOtherHeader, listHintRows, nameColumns } from './header-rows.ts';
 import { haveAllRates } from './hourly.ts';
 import { findMarks, type Marks } from './marks.ts';
 import { findZipCodes, type ReadColumn, readColumns } from './read-columns.ts';
@@ -78,11 +79,13 @@ export interface CensusTable extends Reading {
   readonly refused: Map<string, Set<string>>;
 }
 
-/** @throws {ExplainedError} if there are too many rows */
+/** @throws {ExplainedError} if there are too many rows, or the table is damaged */
 export async function openCensusTable(table: Table, header: Header, reading: Reading): Promise<CensusTable> {
   const positions = new Map<string, number>();
   const all: TableRow[] = [];
-  for await (const row of readRows(table, { row: header.row, columns: positions })) {
+  const repeatedHeaders: number[] = [];
+  const onRepeatedHeader = (row: number) => repeatedHeaders.push(row);
+  for await (const row of readRows(table, { row: header.row, columns: positions, onRepeatedHeader })) {
     if (all.push(row) > maxRows) throw new ExplainedError(`${nameTable(table)} has more than 100,000 rows.`);
   }
   const hints = new Set(listHintRows(all, header));
@@ -97,6 +100,9 @@ export async function openCensusTable(table: Table, header: Header, reading: Rea
   const titles = nameColumns(header, width);
   const layout = recognizeLayout(header.texts, reading.purpose === 'book' ? 'book' : 'census');
   const body = all.filter((row) => !hints.has(row));
+  const belowHints = body[0] === undefined ? [] : all.slice(all.indexOf(body[0]));
+  const secondHeader = belowHints.find((row) => isOtherHeader(row, header));
+  if (secondHeader !== undefined) throw toSecondTableError(secondHeader.place);
   // Secret columns come first, so that their numbers are also hidden where they serve as IDs.
   for (const [at, { header }] of titles.entries())
     if (namesSecret(header)) for (const { cells } of body) reading.hide(textOf(cells[at]), true);
@@ -141,7 +147,7 @@ export async function openCensusTable(table: Table, header: Header, reading: Rea
     layout,
     cutoff,
     rows: rows.map((row) => ({ ...row, notation })),
-    hintRows: [...hints].map(({ place }) => place.row),
+    hintRows: [...hints].map(({ place }) => place.row).concat(repeatedHeaders),
     columns: listed.filter((column, at) => header.texts[at] || column.values.length > 0),
     named,
     byMeaning: groupBy([...named], ([name]) => name.split('#')[0] ?? name),

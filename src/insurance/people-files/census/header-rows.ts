@@ -1,5 +1,6 @@
 /** The rows that name a table's columns: the header, group headings above it, and hints below it. */
 import { findHeader, type Header } from '../../sheets/header.ts';
+import { mayBeHeader } from '../../sheets/joined-tables.ts';
 import { type TableRow, textOf } from '../../sheets/row.ts';
 import type { Table } from '../../sheets/table.ts';
 import { toBase, toColumn } from './columns.ts';
@@ -43,12 +44,25 @@ export function listHintRows(rows: readonly TableRow[], header: Header): TableRo
   });
 }
 
+/** Whether a row begins another table of people, in which some column has another meaning. */
+export function isOtherHeader({ cells }: TableRow, header: Header): boolean {
+  if (!mayBeHeader(cells)) return false;
+  const names = cells.map((cell) => toColumn(textOf(cell)));
+  return (
+    names.some(isBirthOrAge) &&
+    names.filter(Boolean).length >= 2 &&
+    header.texts.some((text, at) => text !== '' && names[at] !== undefined && names[at] !== toColumn(text))
+  );
+}
+
+const isBirthOrAge = (name = ''): boolean => ['birth', 'age'].includes(toBase(name));
+
 function explainsHeader(texts: readonly string[], names: readonly (string | undefined)[]): boolean {
   const isHint = (text: string, column: number) =>
     saysFormat(text) ||
     /^\D+ \D+ \D+$/.test(text) ||
     (text.length > 1 && toColumn(text) === (names[column] ?? ''));
-  const births = [...texts.keys()].filter((column) => ['birth', 'age'].includes(toBase(names[column] ?? '')));
+  const births = [...texts.keys()].filter((column) => isBirthOrAge(names[column]));
   // `DOB unknown` is no hint, and neither is a format that someone has left in an employee's row.
   return (
     births.every((column) => texts[column] === '' || isHint(texts[column] ?? '', column)) &&

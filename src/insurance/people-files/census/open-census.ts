@@ -3,7 +3,8 @@
 import { fromWindows1252, type NamedFile, nameOf } from '../../../files/decode.ts';
 import { ExplainedError } from '../../../lib/explained-error.ts';
 import { textOf } from '../../sheets/row.ts';
-import { openTables } from '../../sheets/table.ts';
+import { explainQuotedLines } from '../../sheets/stray-quotes.ts';
+import { listWarnings, openTables } from '../../sheets/table.ts';
 import { CensusRow } from './census-row.ts';
 import { type CensusTable, openCensusTable } from './census-table.ts';
 import { type Column, listMeanings, type Purpose, readMeaning, toLabel } from './columns.ts';
@@ -69,7 +70,10 @@ export async function openCensus(
   const needs = (wanted: string) => `${file} needs a header row with ${wanted}.`;
   const people = '"Date of birth" or "Age", and another column such as "Name" or "Relationship"';
   const [first] = tables;
-  if (first === undefined) throw new ExplainedError(needs(people));
+  if (first === undefined) {
+    const cause = found.map(explainQuotedLines).find(Boolean);
+    throw new ExplainedError(cause === undefined ? needs(people) : `${file} ${cause}`);
+  }
   checkCorrections(file, given, tables, purpose);
 
   const review = (): Review => ({
@@ -100,7 +104,7 @@ export async function openCensus(
         ({ file, sheet = file }) =>
           `The sheet ${sheet} is not read, because it has no dates of birth or ages.`,
       ),
-    ...tables.flatMap(({ table }) => table.describeCut?.() ?? []),
+    ...listWarnings(found),
     ...tables.flatMap(listNotes),
   ];
   const sheets = tables.map((table) => listRows(table, notes, stop));

@@ -66,12 +66,16 @@ export function toWrittenColumn(
   const wording = meaning ?? (listed && (listed.meaning ?? ignore)) ?? title.wording;
 
   const isSecret = [header, wording].some(namesSecret);
-  const hasStatuses = toBase(readMeaning(wording) ?? '') === 'creditEligibility';
+  const base = toBase(readMeaning(wording) ?? '');
+  const hasStatuses = base === 'creditEligibility';
+  // People whose ID is `N/A` are not one family.
+  const hasIds = ['id', 'familyId', 'ssn'].includes(base);
+  const isMissing = (text: string) => missing.has(text) || (hasIds && /^(?:n\/a|none)$/i.test(text));
   const hideStatus = (text: string) =>
     hasStatuses ? toEligibility(corrected.get(toPlain(text)) ?? text, header) : maskStatuses(text);
   const cells = written.map((cell) => {
     const text = textOf(cell);
-    const shown = missing.has(text) ? '' : settings.hide(text, isSecret);
+    const shown = isMissing(text) ? '' : settings.hide(text, isSecret);
     const kept = settings.purpose === 'book' ? hideStatus(shown) : shown;
     return kept === text ? text && cell : kept;
   });

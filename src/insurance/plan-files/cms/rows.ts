@@ -1,9 +1,10 @@
 import { toState } from '../../../plan/states.ts';
 import { findNotation, readBatches } from '../../sheets/header.ts';
+import { isNull } from '../../sheets/nulls.ts';
 import { type Cell, Row, type TableRow, textOf, type UnreadableCell } from '../../sheets/row.ts';
 import type { Table } from '../../sheets/table.ts';
 import type { Finding, ReadOptions } from '../layout.ts';
-import type { CmsFile } from './kinds.ts';
+import { type CmsFile, recognize } from './kinds.ts';
 import { readState, stateOfPlan } from './values.ts';
 
 /** Yields what is wrong with a file while it reads it, and returns what the file says. */
@@ -30,14 +31,17 @@ export async function* visitRows(
   states: States,
   visit: (row: Row, source: TableRow, cells: UnreadableCell[]) => void,
 ): Reader<void> {
-  const frame = { row: file.header.row, columns: file.columns };
+  const isHeader = (texts: readonly string[]) =>
+    recognize({ ...file.table, beginning: [texts] }) !== undefined;
+  const frame = { row: file.header.row, columns: file.columns, isHeader };
   const notation = await findNotation(toBeginning(file.table), frame, (name) => measured.test(name));
   const isChosen = filterStates(file, states);
   const cells: UnreadableCell[] = [];
   const report = (cell: UnreadableCell) => cells.push(cell);
   for await (const batch of readBatches(skipOtherStates(file, states), { ...frame, notation })) {
-    for (const source of batch) {
-      if (!isChosen(source)) continue;
+    for (const written of batch) {
+      if (!isChosen(written)) continue;
+      const source = withoutNulls(written);
       const row = new Row([source], report);
       file.onRow?.(row, source);
       visit(row, source, cells);
@@ -45,6 +49,9 @@ export async function* visitRows(
     }
   }
 }
+
+const withoutNulls = (row: TableRow): TableRow =>
+  row.cells.some(isNull) ? { ...row, cells: row.cells.map((cell) => (isNull(cell) ? '' : cell)) } : row;
 
 /** The landscape workbook has 9 million cells, and most imports need those of one state. */
 function skipOtherStates({ table, columns }: CmsFile, states: States): Table {

@@ -1,6 +1,6 @@
 /** Reads plans in JSON as the items of an import, so that they are decided and reviewed like those of a table. */
 
-import { type NamedFile, nameOf, readChunks } from '../../../files/decode.ts';
+import { type NamedFile, nameOf } from '../../../files/decode.ts';
 import { NotJsonError, PlanFile, unclosedArray } from '../../../files/plan-file.ts';
 import type { Line } from '../../../json/lines.ts';
 import { type JsonMessages, parseJson } from '../../../json/parse.ts';
@@ -11,6 +11,7 @@ import type { Plan } from '../../../plan/types.ts';
 import type { Item } from '../layout.ts';
 import type { PlanFiles } from '../layouts.ts';
 import { JsonDoubts } from './doubts.ts';
+import { readJsonBytes } from './zipped-json.ts';
 
 /** Returns why a value is not a valid plan; undefined if it is. */
 export type FindFault = (value: Json) => Promise<string | undefined>;
@@ -29,7 +30,7 @@ export function openJson(file: NamedFile, findFault: FindFault): PlanFiles {
   return {
     reason: undefined,
     async *read(): AsyncGenerator<Item> {
-      const plans = new PlanFile(readChunks(file), 0, maxPlanBytes);
+      const plans = new PlanFile(readJsonBytes(file), 0, maxPlanBytes);
       const seen = new Set<string>();
       const doubts = new JsonDoubts('Plan');
       let number = 0;

@@ -1,5 +1,6 @@
 import { careCosts } from '../../rules/document/make.ts';
 import { findHeader, type Header, squash } from '../../sheets/header.ts';
+import { hasMostNames, type IsHeader } from '../../sheets/joined-tables.ts';
 import type { Table } from '../../sheets/table.ts';
 
 /** The columns of a simple table: their names, and how people write them. */
@@ -171,6 +172,10 @@ export function readHeader(table: Table): (Header & { readonly names: readonly s
   });
   return { ...header, names };
 }
+
+/** Whether a row begins another plan table or rate table. */
+export const isTableHeader: IsHeader = (cells, firstHeader) =>
+  hasMostNames(cells, firstHeader) || hasMostNames(cells, neededColumns);
 
 /** Says what is wrong with the names of the columns. */
 export function findHeaderFaults(names: readonly string[]): readonly string[] {

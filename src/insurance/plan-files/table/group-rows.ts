@@ -1,9 +1,17 @@
 import { ExplainedError } from '../../../lib/explained-error.ts';
-import { type Frame, readRows } from '../../sheets/header.ts';
+import type { Frame } from '../../sheets/header.ts';
 import { NotationFinder } from '../../sheets/notation.ts';
 import { type Cell, nameTable, type TableRow, textOf } from '../../sheets/row.ts';
 import type { Table } from '../../sheets/table.ts';
-import { findHeaderFaults, isMeasured, isOfPlan, readHeader, requiredColumns } from './columns.ts';
+import {
+  findHeaderFaults,
+  isMeasured,
+  isOfPlan,
+  isTableHeader,
+  readHeader,
+  requiredColumns,
+} from './columns.ts';
+import { readPlanRows } from './missing-values.ts';
 
 type Columns = ReadonlyMap<string, number>;
 
@@ -38,7 +46,7 @@ export async function* groupRows(
   if (left.length === 0) note(`${tables[0]?.file} has a header, but no plans.`);
   const unfinished = new Map<number, TableRow[]>();
   for (const { table, frame, plans } of grouped) {
-    for await (const row of readRows(table, { ...frame, notation })) {
+    for await (const row of readPlanRows(table, { ...frame, notation })) {
       const plan = toPlan(plans.get(row.place.row));
       if (plan === undefined) continue;
       const rows = unfinished.get(plan) ?? [];
@@ -78,14 +86,21 @@ class Grouping {
   /** Returns the table with the plans of its rows, unless it has no header. */
   async add(table: Table): Promise<readonly GroupedTable[]> {
     const header = readHeader(table);
-    if (header === undefined) return [];
+    if (header === undefined) {
+      // A workbook may have other sheets, such as instructions.
+      if (table.sheet === undefined)
+        this.#note(
+          `${table.file} was skipped, because its header cannot be read. Check its column names and quotation marks.`,
+        );
+      return [];
+    }
     const columns = toColumns(table, header.names);
-    const frame = { row: header.row, columns };
+    const frame = { row: header.row, columns, isHeader: isTableHeader };
     const measured = header.names.flatMap((name, at) => (isMeasured(name) ? [at] : []));
     const plans = new Map<number, number>();
     let current: Current | undefined;
     let inherited = 0;
-    for await (const { cells, place } of readRows(table, frame)) {
+    for await (const { cells, place } of readPlanRows(table, frame, this.#note)) {
       const number = place.row;
       if (isTotal(cells, columns)) {
         this.#note(`${nameTable(table)} row ${number} was skipped because it has totals.`);

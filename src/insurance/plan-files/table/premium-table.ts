@@ -16,6 +16,7 @@ import { nameTable, type Place, Row, type TableRow, textOf, type UnreadableCell 
 import type { Table } from '../../sheets/table.ts';
 import type { Finding } from '../layout.ts';
 import { type ChangeRates, toFaultCell } from '../stated-plan.ts';
+import { isTableHeader } from './columns.ts';
 import { isTotal } from './group-rows.ts';
 import { checkCounties, readCounties, readParts, readPlaces } from './place-cells.ts';
 import { readRevision } from './plan-rows.ts';
@@ -69,7 +70,7 @@ export async function readRateTables(tables: readonly Table[]) {
       others.push(table);
       continue;
     }
-    const frame = { row: header.row, columns: toColumns(table, header) };
+    const frame = { row: header.row, columns: toColumns(table, header), isHeader: isTableHeader };
     const notation = await findNotation(
       table,
       frame,

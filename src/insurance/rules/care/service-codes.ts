@@ -70,7 +70,9 @@ const maxLength = 64;
 
 /** Returns the code of a service, which is the same in every plan. */
 export function toServiceCode(name: string): string {
-  const known = Object.hasOwn(codes, name) ? codes[name] : undefined;
+  // A stray quotation mark in a file must not hide a service from quotes.
+  const plain = name.replaceAll('"', '');
+  const known = Object.hasOwn(codes, plain) ? codes[plain] : undefined;
   return known ?? spell(name.replaceAll(/\([^()]*\)/g, ''));
 }
 

@@ -1,4 +1,5 @@
 /** What cells say, in the notation of `phrases.ts`. Letters whose meaning depends on the rest of the column are in `codes.ts`. */
+import { nullMarks } from '../../../sheets/nulls.ts';
 
 /** The numbers are those of X12 834 enrollment files. */
 export const relationships = [
@@ -130,6 +131,7 @@ export const exemptions = [
 
 /** What databases export for a missing value or date. */
 export const missingValues = [
-  ...['null', 'NULL', '0000-00-00', '0000-00-00 00:00:00', '00/00/0000', '00/00/00', '0/0/0000', '0/0/00'],
+  ...nullMarks,
+  ...['0000-00-00', '0000-00-00 00:00:00', '00/00/0000', '00/00/00', '0/0/0000', '0/0/00'],
   ...['1/1/1900', '01/01/1900', '1/0/1900', '01/00/1900', '1900-01-01', '1899-12-30', '1899-12-31'],
 ];

@@ -1,0 +1,141 @@
+/**
+ * Finds what a stray or missing quotation mark has done to a row of a CSV file. The parser cannot tell: two stray marks
+ * in different rows are valid CSV, and make one cell of everything between them.
+ */
+import { type Cell, textOf } from './row.ts';
+import type { Table } from './table.ts';
+
+export interface QuoteFinding {
+  /** Completes "plans.csv row 3 …". It quotes no cell, because those of a census may be secret. */
+  readonly text: string;
+  /** Whether whole rows are inside a cell, so that the table must not be used. */
+  readonly hasLostRows: boolean;
+}
+
+/** People who type a table leave out the blank cells at the end of a row, so a line with this share may be a row, too. */
+const minShareOfRow = 0.75;
+/** The share of columns in which two rows of one table agree on whether they have digits. */
+const minAgreement = 2 / 3;
+
+const lineBreak = /\r\n|\n|\r/;
+const quoteOrLineBreak = /["\r\n]/;
+const isSuspect = (cell: Cell): cell is string =>
+  typeof cell === 'string' && cell !== '' && quoteOrLineBreak.test(cell);
+const hasDigit = (text: string): boolean => /\d/.test(text);
+
+export class QuoteCheck {
+  readonly #delimiter: string;
+  /** The number of columns, without the blank ones at the end of the header. */
+  readonly #width: number;
+  readonly #widthWithBlanks: number;
+  /** Whether the file has a space after each delimiter, as only a sentence does otherwise. */
+  readonly #isSpaced: boolean;
+
+  constructor(header: readonly Cell[], delimiter: string) {
+    this.#delimiter = delimiter;
+    this.#width = header.findLastIndex(textOf) + 1;
+    this.#widthWithBlanks = header.length;
+    this.#isSpaced = header.slice(1).every((cell) => typeof cell === 'string' && cell.startsWith(' '));
+  }
+
+  check(cells: readonly Cell[]): QuoteFinding | undefined {
+    if (cells.length === 1 && this.#isQuotedRow(textOf(cells[0])))
+      return {
+        text: 'is wholly in quotation marks, so it is read as one cell. Remove the marks around it',
+        hasLostRows: false,
+      };
+    if (!cells.some(isSuspect)) return undefined;
+    const texts = cells.map(textOf);
+    for (const [at, cell] of cells.entries()) {
+      if (!isSuspect(cell)) continue;
+      const share = this.#measureRowInside(cell, texts, at);
+      if (share >= 1)
+        return {
+          text: `has a quotation mark in column ${at + 1} that makes the next rows part of that cell. Remove the mark, or close it in the same row. If the cell really has those lines, save the table as a workbook`,
+          hasLostRows: true,
+        };
+      if (share > minShareOfRow || this.#hasMovedCells(cell, cells.length))
+        return {
+          text: `seems to have a stray or missing quotation mark near column ${at + 1}, so values may be lost or in the wrong columns. Check the row in a text editor`,
+          hasLostRows: false,
+        };
+    }
+    return undefined;
+  }
+
+  #isQuotedRow(text: string): boolean {
+    return !lineBreak.test(text) && this.#split(text).length >= this.#width;
+  }
+
+  /** Returns how much of a further row begins inside a cell: 1 or more for a whole one, and about 0 for a real note. */
+  #measureRowInside(cell: string, texts: readonly string[], at: number): number {
+    const [first = [], ...lines] = cell.split(lineBreak).map((line) => this.#split(line));
+    if (lines.length === 0) return 0;
+    // These are the rows that the file would have without the marks.
+    const ownRow = [...texts.slice(0, at), ...first];
+    const laterRows = lines.map((line, index) =>
+      index === lines.length - 1 ? [...line, ...texts.slice(at + 1)] : line,
+    );
+    const longest = laterRows
+      .filter((row) => isLike(row, ownRow))
+      .reduce((most, row) => Math.max(most, row.length), 0);
+    // The last line of a real note in the first column looks like a row, but there are not enough cells for two.
+    const cellCount = laterRows.reduce((sum, row) => sum + row.length - 1, ownRow.length + 1);
+    const width = Math.max(Math.min(this.#width, texts.length), this.#width / 2, 2);
+    return Math.min(longest, cellCount / 2) / width;
+  }
+
+  /** Splits a line into cells, but not at the commas of a sentence such as "Up to $1,500, once a year." */
+  #split(line: string): string[] {
+    if (this.#isSpaced) return line.split(this.#delimiter);
+    return line
+      .replaceAll(/(?<=[$ ]\d{1,3}),(?=\d{3}\b)/g, '')
+      .replaceAll(`${this.#delimiter} `, ' ')
+      .split(this.#delimiter);
+  }
+
+  /** Whether a mark has joined cells within a row, or split one. The parser leaves such marks in the text. */
+  #hasMovedCells(cell: string, cellCount: number): boolean {
+    const isUnpaired = cell.split('"').length % 2 === 0;
+    // A sentence may have a comma before a closing mark, which a space then follows.
+    const reachesNextMark =
+      cell.replaceAll('" ', ' ').includes(`${this.#delimiter}"`) || /[\r\n]"/.test(cell);
+    if (cell.startsWith('"') && reachesNextMark)
+      return isUnpaired || cellCount !== this.#widthWithBlanks || !cell.endsWith('"');
+    // After a digit, the mark may stand for inches.
+    const endsSentence = !this.#isSpaced && cell.startsWith(' ') && /\D"$/.test(cell);
+    return isUnpaired && cell.endsWith('"') && (endsSentence || cellCount > this.#widthWithBlanks);
+  }
+}
+
+/** A header that has swallowed a row may be too wide, so the rows below it say how many columns there are. */
+export function checkHeader({ beginning, delimiter }: Table, row: number): QuoteFinding | undefined {
+  const [header, ...below] = beginning.slice(row - 1);
+  if (header === undefined || delimiter === undefined) return undefined;
+  const widths = below.map(({ length }) => length).filter((length) => length >= header.length / 2);
+  const columns = widths.length === 0 ? header : header.slice(0, Math.max(...widths));
+  return new QuoteCheck(columns, delimiter).check(header);
+}
+
+/** Whether a line has its numbers where a row has them. A list of words or codes in a note does not. */
+function isLike(line: readonly string[], row: readonly string[]): boolean {
+  if (!line.some((text) => text === '' || hasDigit(text))) return false;
+  // The row may be the header.
+  if (!row.some(hasDigit)) return true;
+  const agreements = line.flatMap((text, at) => {
+    if (text === '') return true;
+    return row[at] ? hasDigit(text) === hasDigit(row[at]) : [];
+  });
+  return agreements.filter(Boolean).length >= agreements.length * minAgreement;
+}
+
+/**
+ * Completes "plans.csv …" if each line is one cell with delimiters in it. A spreadsheet saves that after it has opened a
+ * file with the wrong delimiter.
+ */
+export function explainQuotedLines({ beginning, delimiter = ',' }: Table): string | undefined {
+  const rows = beginning.map((cells) => cells.map(textOf).filter(Boolean)).filter(({ length }) => length > 0);
+  const joined = rows.filter(([only = '', other]) => other === undefined && only.includes(delimiter));
+  if (joined.length <= rows.length / 2) return undefined;
+  return 'has each line in one cell, as happens when whole lines are in quotation marks. Remove the quotes around the lines, or split them in Excel with Data > Text to Columns.';
+}
