@@ -4749,7 +4749,9 @@ components:
         conditions: { $ref: '#/components/schemas/PhraseConditions' }
         filters:
           type: array
-          description: The same filters for display, in the order of the text.
+          description: >-
+            The same filters for display, in the order of the text. A negation, span, or bound that cannot be applied
+            has a label that begins with "Not understood", and the list is then empty.
           maxItems: 32
           items: { $ref: '#/components/schemas/PhraseFilter' }
         ignored:
@@ -4762,7 +4764,8 @@ components:
       type: object
       description: >-
         What the text asks for, in addition to the request's other filters. Each property means the same as the
-        parameter of that name. `q` has the remaining words.
+        parameter of that name. `q` has the remaining words. A negation or a span is given as the values that it leaves;
+        an empty array means that none is left.
       additionalProperties: false
       properties:
         q: { type: string }

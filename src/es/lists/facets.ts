@@ -22,7 +22,7 @@ type Terms =
 /** Maximum number of values of a facet. */
 const maxValues = 50;
 /** More than there can be years, and than the country has insurers. */
-const maxSpellings = 1_100;
+export const maxSpellings = 1_100;
 
 /** Returns the aggregations that `readFacets` needs. */
 export const countValues = (facets: readonly Facet[]) =>

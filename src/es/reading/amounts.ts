@@ -7,16 +7,22 @@ const limit = '(?<!family )(?:max |maximum )?(?:out of pocket|oop|moop|oopm)(?: 
 const subject = `(?:${deductible}|${limit})`;
 
 /** Without a dollar sign, a year or a ZIP code is no amount. */
-const amount = String.raw`(?:\$\d{1,6}(?:\.\d\d)?|\$?\d\d?(?:\.\d\d?)?k|0|zero|(?!${year})[1-9]\d{2,3}|[257][05]|1\d\d[05]0)(?: dollars?)?`;
-const atMost = '<=?|under|below|(?:less|lower|no more) than|up to|at most|max|maximum';
-const atLeast = '>=?|over|above|(?:more|higher|greater|no less) than|at least|min|minimum';
-const orLess = '(?:or|and) (?:less|lower|under|below)';
+export const amount = String.raw`(?:\$\d{1,6}(?:\.\d\d)?|\$?\d\d?(?:\.\d\d?)?k|0|zero|(?!${year})[1-9]\d{2,3}|[257][05]|1\d\d[05]0)(?: dollars?)?`;
+const below = '<|under|below|(?:less|lower|smaller) than';
+const above = '>|over|above|(?:more|higher|greater|larger) than|exceed(?:s|ing)?';
+const not = '(?:no|not|nothing|never|not to|does not|doesnt)';
+const atMost = `<=|(?:at or )?(?:${below})(?: or equal to)?|${not} (?:${above})|up ?to|at most|capped at|max|maximum`;
+const atLeast = `>=|(?:at or )?(?:${above})(?: or equal to)?|${not} (?:${below})|at least|starting at|min|minimum`;
+const orLess = '(?:or|and) (?:less|lower|under|below)|(?:max|maximum|at most|tops)$';
 /** Also a plus sign. */
-const orMore = String.raw`(?:or|and) (?:more|higher|over|above|up)|\x2b`;
-const tail = `(?: (?:${orLess}|${orMore}))?`;
+const orMore = String.raw`(?:or|and) (?:more|higher|over|above|greater|up(?! to))|(?:min|minimum|at least)$|\x2b`;
+/** In "500 or over 5000", the word belongs to the second amount. */
+const nextBound = ` (?:or|and) (?:${below}|${above}) ${amount}(?!\\S)`;
+const tail = `(?:(?!${nextBound}) (?:${orLess}|${orMore}))?`;
 const bounded = `(?:${atMost}|${atLeast}) ${amount}`;
-const bothBounds = `(?:${atLeast}) ${amount} (?:and |but )?(?:${atMost}) ${amount}`;
-const range = `(?:(?:between |from )?${amount} (?:and |to )${amount}|(?:(?:${atMost}|${atLeast}) )?${amount}${tail})`;
+const [lower, upper] = [`(?:${atLeast}) ${amount}`, `(?:${atMost}) ${amount}`];
+const bothBounds = `${lower} (?:and |but )?${upper}|${upper} (?:and |but )${lower}`;
+const range = `(?:(?:between |from )?${amount} (?:and|to|through) ${amount}|(?:(?:${atMost}|${atLeast}) )?${amount}${tail})`;
 
 const pattern = [
   // In "Gold 1500 oop under 8000", the first amount belongs to the name.
@@ -33,7 +39,9 @@ export const speaksOfPrices = (keys: readonly string[]): boolean =>
 const maxPremium = 999;
 
 export function findAmounts(keys: readonly string[]): Meaning[] {
-  const bare = speaksOfPrices(keys) ? [] : matchRuns(keys, bounded);
+  const bare = speaksOfPrices(keys)
+    ? []
+    : matchRuns(keys, `${bounded}|between ${amount} and ${amount}|${amount} to ${amount}`);
   const large = bare.filter((run) =>
     matchRuns(run.keys, amount).every((each) => toNumber(each) > maxPremium),
   );
@@ -64,7 +72,9 @@ export function readAmount(run: Run): Meaning {
     : toFilter(`at least ${toDollars(low)}`, min);
 }
 
-const toNumber = ({ keys: [key = ''] }: Run) =>
+const toNumber = ({ keys: [key = ''] }: Run) => readNumber(key);
+
+export const readNumber = (key: string): number =>
   key === 'zero' ? 0 : Number(key.replace('$', '').replace('k', 'e3'));
 
 const toDollars = (dollars: number) => `$${dollars.toLocaleString('en-US')}`;

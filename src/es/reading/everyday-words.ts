@@ -21,20 +21,31 @@ export const weakWords =
 
 export const isFiller = (key: string): boolean => emptyWords.has(key) || weakWords.has(key);
 
+/** Before these words, "but" only means "and". */
+export const afterJoiningBut = String.raw` (?:no|non|not|nothing|without|under|over|below|above|before|after|at|with|only)(?!\S)`;
+
 /** Wishes for which lists have no filter. */
 export const emptyPhrases = [
   '(?:health|health care|medical) (?:insurance|plans?|coverage|options)',
   '(?:low|lower|lowest|small) (?:cost|priced?|premiums?|deductible|out of pocket)',
   String.raw`\d\d? (?:years? old|yo)|age \d\d?|family of (?:\d|two|three|four|five|six)`,
+  `but(?=${afterJoiningBut})`,
   'zip code|how many|affordable care act|healthcare gov',
 ].join('|');
 
 /** These only look like facts: another deductible, and an ID with spaces. */
 export const literalPhrases = String.raw`(?:family|drug|rx|dental) deductible|\d{5} [a-z]{2} 0\d{0,8}`;
 
-export const negations = toSet('no non not except excluding without');
+export const negations =
+  toSet(`no non not except excluding without arent avoid avoiding barring besides cannot cant doesnt
+  dont ex excepting excl exclude excludes hide ignore ignoring isnt minus neither never none nor nothing omit omitting
+  outside remove sans shouldnt skip unless wo wont excepto menos ni sin`);
 
 const spellings = {
+  '<': '＜',
+  '<=': '≤ ≦ ⩽ =<',
+  '>': '＞',
+  '>=': '≥ ≧ ⩾ =>',
   advantage: 'adv',
   bronze: 'brz brnz bronce bronzes',
   catastrophic: 'cat',
@@ -45,12 +56,14 @@ const spellings = {
   individual: 'ind indiv ifp',
   insurance: 'ins insurence insurace',
   mountain: 'mtn',
+  not: '<>',
   phoenix: 'phx',
   platinum: 'plat platino',
   preferred: 'pfd',
   saltlakecity: 'slc',
   silver: 'slv slvr silvers plata',
   standard: 'std stnd standardized',
+  through: 'thru',
   university: 'univ',
   virtual: 'telehealth telemedicine',
   without: 'w/o',

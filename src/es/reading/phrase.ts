@@ -1,5 +1,6 @@
 /** A text from a search box as words, and what runs of them can mean. */
 import { fold } from '../lists/clauses.ts';
+import { labels } from '../lists/labels.ts';
 import { abbreviations } from './everyday-words.ts';
 
 export interface Word {
@@ -27,6 +28,11 @@ export interface Conditions {
   readonly outOfPocketLimitMax?: number;
 }
 
+/** The filters whose values the vocabulary lists. */
+export const listedFilters = ['planYear', ...labels] as const;
+export type ListedFilter = (typeof listedFilters)[number];
+export type Allowed = { [Filter in ListedFilter]?: readonly string[] };
+
 /** Consecutive words, up to but not including `end`. */
 export interface Run {
   readonly start: number;
@@ -38,6 +44,8 @@ export interface Run {
 export interface Meaning extends Run {
   readonly filter?: { readonly label: string; readonly conditions: Conditions };
   readonly name?: string;
+  /** The only values that a negation or a bound leaves, whatever the rest of the text asks for. */
+  readonly allowed?: Allowed;
 }
 
 /** What the caller's own plans say about a text. */
@@ -46,6 +54,8 @@ export interface Vocabulary {
   readonly isWhole: boolean;
   /** The words of the text, as typed, that are in the name of a plan or a service, or that begin a HIOS ID. */
   readonly known: ReadonlySet<string>;
+  /** Those of `listPairs` that are in the name of a service, such as `non preferred`. */
+  readonly knownPairs?: ReadonlySet<string>;
   /** The plans that have the most words of the text. */
   readonly nearest: readonly { readonly planName: string; readonly issuer: string }[];
   /** The values that plans have, by filter. */
@@ -56,7 +66,7 @@ export interface Vocabulary {
 export const maxWords = 32;
 
 const word =
-  /w\/o\b|[<>]=?|(?<=00|\dk)\+$|\$?[\p{L}\p{N}](?:[\p{L}\p{M}\p{N}]|['’](?=\p{L})|(?<=\d)(?:,(?=\d{3}\b)|\.(?=\d)))*/giu;
+  /w\/o\b|<>|=[<>]|(?<!-)[<>]=?|[≤≦⩽≥≧⩾＜＞]|(?<=00|\dk)\+$|\$?[\p{L}\p{N}](?:[\p{L}\p{M}\p{N}]|['’](?=\p{L})|(?<=\d)(?:,(?=\d{3}\b)|\.(?=\d)))*/giu;
 
 /** Such as `LHT-100` or `example.com:gold:2026`, but not `deductible:500`. */
 const isId = (part: string) => /^(?!ded|year)(?:[a-z]|\d{5}[a-z])/i.test(part) && /[-:_]\d/.test(part);
@@ -72,6 +82,16 @@ export function toWords(text: string): Word[] {
 function toWord(typed: string, index: number): Word {
   const plain = fold(typed).replaceAll(/['’]s$|['’,]/g, '');
   return { key: abbreviations.get(plain) ?? plain, typed, index };
+}
+
+/** Returns a run as the text has it, with its punctuation. */
+export function quoteRun(
+  text: string,
+  words: readonly Word[],
+  { start, end }: Pick<Run, 'start' | 'end'>,
+): string {
+  const { index = 0, typed = '' } = words[end - 1] ?? {};
+  return text.slice(words[start]?.index, index + typed.length);
 }
 
 export const toKeys = (name: string): string[] => toWords(name).map(({ key }) => key);

@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { states } from '../../plan/states.ts';
 import { matchRuns, toWords } from './phrase.ts';
 import { readPhrase } from './read-phrase.ts';
 
@@ -17,6 +18,8 @@ const nearest = [
 const values = {
   issuer: [...new Set(nearest.map(({ issuer }) => issuer))],
   state: ['UT', 'OH'],
+  planType: ['HMO', 'PPO', 'EPO'],
+  planYear: ['2025', '2026', '2027'],
   metalLevel: ['Gold', 'Silver', 'Expanded Bronze'],
 };
 const places = [
@@ -31,7 +34,7 @@ const places = [
   ['providence', 'cache', 'UT', 1],
 ] as const;
 
-function read(text: string) {
+function read(text: string, otherValues = {}) {
   const names = nearest.flatMap(({ planName }) => planName.toLowerCase().split(' '));
   const known = new Set(
     toWords(text).flatMap(({ typed }) => (names.includes(typed.toLowerCase()) ? typed : [])),
@@ -46,7 +49,11 @@ function read(text: string) {
         size,
         ...(!name.endsWith('county') && { city: name }),
       }));
-  return readPhrase(text, { isWhole: false, known, nearest, values }, { thisYear: 2026, findCounties });
+  return readPhrase(
+    text,
+    { isWhole: false, known, nearest, values: { ...values, ...otherValues } },
+    { thisYear: 2026, findCounties },
+  );
 }
 
 const deductible = (deductibleMin: number, deductibleMax = deductibleMin) => ({
@@ -63,7 +70,6 @@ test.each<[string, object]>([
   ['IN gold plans near me', { metalLevel: ['Gold'], state: ['IN'] }],
   ['py25 and next year', { planYear: [2027, 2025] }],
   ['non-HSA silver 94', { attribute: ['hsaEligible:No', 'variant:06'] }],
-  ['not hmo', { q: 'not hmo' }],
   ['pos', { q: 'pos' }],
   ['LHT-2026 gold', { q: 'LHT-2026', metalLevel: ['Gold'] }],
   ['2026 ded $1,500', { planYear: [2026], ...deductible(1500) }],
@@ -77,7 +83,6 @@ test.each<[string, object]>([
   ['oop over 5000 and under 8000', { outOfPocketLimitMin: 5000, outOfPocketLimitMax: 8000 }],
   ['gold 1500 oop under 8000', { metalLevel: ['Gold'], ...deductible(1500), outOfPocketLimitMax: 8000 }],
   ['1500 deductible under 8000 oop', { ...deductible(1500), outOfPocketLimitMax: 8000 }],
-  ['ghh 5000+', { issuer: [heron], q: '5000' }],
   ['under $2k', { deductibleMax: 2000 }],
   ['under $400', { q: 'under $400' }],
   ['gold premium 450', { metalLevel: ['Gold'], q: '450' }],
@@ -103,9 +108,46 @@ test.each<[string, object]>([
   ['moab insurance', { q: 'moab' }],
   ['moab ut', { county: 'grand', state: ['UT'] }],
   ['clear utah', { q: 'clear', state: ['UT'] }],
+  ['gold-hmo', { metalLevel: ['Gold'], planType: ['HMO'] }],
+  ['gold - hmo', { metalLevel: ['Gold'], planType: ['HMO'] }],
+  ['gold + vision', { metalLevel: ['Gold'], q: 'vision' }],
+  ['no hmo/epo', { planType: ['PPO'] }],
+  ['except hsa or bronze', { attribute: ['hsaEligible:No'], metalLevel: ['Gold', 'Silver'] }],
+  ["I don't want an HMO", { planType: ['PPO', 'EPO'] }],
+  ['out of ohio', { state: ['UT'] }],
+  ['2025-27 -2026', { planYear: [2025, 2027] }],
+  ['after 2025 and before next year', { planYear: [2026] }],
+  ['bronze to gold but not silver', { metalLevel: ['Gold', 'Expanded Bronze'] }],
+  ['gold and under $2,000', { metalLevel: ['Gold'], deductibleMax: 2000 }],
+  ['$1,000-$3,000', deductible(1000, 3000)],
+  ['deductible 1500 max', { deductibleMax: 1500 }],
   ['&', { q: '&' }],
 ])('"%s" is read as %j', (text, conditions) => {
   expect(read(text).conditions).toEqual(conditions);
+});
+
+test.each(
+  [
+    ['ghh 5000+', '5000+'],
+    ['gold ≤ 500', '≤ 500'],
+    ['gold around 1500', 'around 1500'],
+    ['gold deductible through $1500', 'through $1500'],
+    ['deductible ≠ 500', '≠ 500'],
+    ['deductible under 500 or over 5000', 'deductible under 500 or over 5000'],
+    ['gold or not hmo', 'gold or not hmo'],
+    ['not hmo, ppo', 'not hmo'],
+    ['except silver 5000', 'except silver 5000'],
+    ['-"gold hmo"', '-"gold'],
+    ['hsa: no', 'hsa: no'],
+    ['utah to ohio', 'utah to ohio'],
+    ['2026-', '2026-'],
+    ['not expanded bronze', 'not expanded bronze', { metalLevel: ['Bronze', 'Expanded Bronze'] }],
+    ['not in utah', 'not in utah', { state: Object.keys(states) }],
+  ].map(([text, words, otherValues]) => ({ text, words, otherValues })),
+)('$text finds nothing, and names $words', ({ text, words, otherValues }) => {
+  const { findsNothing, filters } = read(text, otherValues);
+  expect(findsNothing).toBe(true);
+  expect(filters.map(({ label }) => label)).toContain(`Not understood: “${words}”`);
 });
 
 test('a pattern that could take more than linear time is refused', () => {

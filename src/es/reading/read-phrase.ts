@@ -1,30 +1,39 @@
 /**
  * Reads a text from a search box as filters and a name. Each finder proposes meanings for runs of words, and where they
  * overlap, the longest wins: "Utah County" and "University of Utah" over "Utah". A word that means nothing known stays in
- * the name, so that it finds nothing rather than everything.
+ * the name, so that it finds nothing rather than everything. A negation, a span, or a bound that is left over
+ * would turn the meaning of the other words around, so the text then finds nothing at all.
  */
+
+import { applyAllowed } from './allowed-values.ts';
 import { findAmounts, readAmount, speaksOfPrices } from './amounts.ts';
-import { emptyPhrases, isFiller, literalPhrases, negations } from './everyday-words.ts';
+import { emptyPhrases, isFiller, literalPhrases } from './everyday-words.ts';
 import { findFacts } from './facts.ts';
 import { findInsurers } from './insurers.ts';
 import { findNames, readSingleWords } from './names.ts';
+import { findNegations } from './negations.ts';
 import {
   type Conditions,
   type Meaning,
   matchRuns,
   maxWords,
+  quoteRun,
   type Run,
-  toWords,
   type Vocabulary,
   type Word,
 } from './phrase.ts';
 import { type FindCounties, findPlaces } from './places.ts';
+import { toWordsWithSigns } from './signs.ts';
+import { findSpans } from './spans.ts';
+import { findUnread } from './unread.ts';
 
 export interface Reading {
   readonly conditions: Conditions & { readonly q?: string };
   /** Each filter in words, and the text without it. */
   readonly filters: { readonly label: string; readonly without: string }[];
   readonly ignored: string[];
+  /** Set if no conditions can express the text. It is not part of the API's answer, whose filters say why. */
+  readonly findsNothing?: true;
 }
 
 interface World {
@@ -33,15 +42,26 @@ interface World {
 }
 
 export function readPhrase(text: string, vocabulary: Vocabulary, world: World): Reading {
-  const words = toWords(text);
+  const words = toWordsWithSigns(text, vocabulary);
   if (vocabulary.isWhole || words.length === 0 || words.length > maxWords)
     return { conditions: { q: text }, filters: [], ignored: [] };
-  const { meanings, conditions } = choose(words, listMeanings(words, vocabulary, world));
+  const chosen = choose(words, listMeanings(text, words, vocabulary, world));
+  const unread = findUnread(words, chosen.meanings, vocabulary).map((run): Meaning => {
+    const name = quoteRun(text, words, run);
+    return { ...run, name, filter: { label: `Not understood: “${name}”`, conditions: {} } };
+  });
+  const { meanings, conditions } =
+    unread.length === 0 ? chosen : choose(words, [...unread, ...chosen.meanings]);
   const parts = guessDeductible(meanings, conditions, vocabulary);
   const q = parts.flatMap(({ name }) => name ?? []).join(' ');
   const guessed = parts.find((part) => !meanings.includes(part))?.filter?.conditions;
+  const narrowed = applyAllowed(conditions, meanings);
+  const hasNoValueLeft = Object.values(narrowed).some(
+    (values) => Array.isArray(values) && values.length === 0,
+  );
   return {
-    conditions: { ...conditions, ...guessed, ...(q !== '' && { q }) },
+    ...((unread.length > 0 || hasNoValueLeft) && { findsNothing: true }),
+    conditions: { ...narrowed, ...guessed, ...(q !== '' && { q }) },
     filters: parts.flatMap(({ filter, ...run }) =>
       filter === undefined ? [] : [{ label: filter.label, without: remove(text, words, run) }],
     ),
@@ -50,9 +70,10 @@ export function readPhrase(text: string, vocabulary: Vocabulary, world: World): 
 }
 
 /** Returns all that runs may mean. Of those with the same length, the more likely comes first. */
-function listMeanings(words: readonly Word[], vocabulary: Vocabulary, world: World): Meaning[] {
+function listMeanings(text: string, words: readonly Word[], vocabulary: Vocabulary, world: World): Meaning[] {
   const keys = words.map(({ key }) => key);
-  const facts = [...findAmounts(keys), ...findFacts(words, vocabulary, world.thisYear)];
+  const single = findFacts(words, vocabulary, world.thisYear);
+  const facts = [...findAmounts(keys), ...single, ...findSpans(keys, single, vocabulary)];
   const telling = keys.map(
     (key, at) => !isFiller(key) && !facts.some(({ start, end }) => start <= at && at < end),
   );
@@ -65,8 +86,8 @@ function listMeanings(words: readonly Word[], vocabulary: Vocabulary, world: Wor
   const issuers = filters.flatMap(({ filter }) => filter?.conditions.issuer ?? []);
   return [
     ...matchRuns(keys, literalPhrases).map((run) => ({ ...run, name: toTyped(words, run) })),
-    // Lists cannot exclude a value.
-    ...filters.filter(({ start }) => !negations.has(keys[start - 1] ?? '')),
+    ...filters,
+    ...findNegations(text, words, filters, vocabulary),
     ...findNames(keys, vocabulary, isTelling, issuers),
     ...matchRuns(keys, emptyPhrases),
     ...readSingleWords(words, vocabulary, isTelling),
@@ -130,6 +151,8 @@ const toTyped = (words: readonly Word[], { start, end }: Run): string =>
 /** Also removes the word that leads to the run: left at the end, "in" would be Indiana. */
 function remove(text: string, words: readonly Word[], { start, end }: Run): string {
   const first =
-    words.findLastIndex(({ key }, at) => at < start && !/^(?:in|or|me|and|for|from|with|an?)$/.test(key)) + 1;
+    words.findLastIndex(
+      ({ key }, at) => at < start && !/^(?:in|or|me|and|but|for|from|with|an?)$/.test(key),
+    ) + 1;
   return (text.slice(0, words[first]?.index) + text.slice(words[end]?.index ?? text.length)).trim();
 }

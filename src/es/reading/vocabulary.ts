@@ -1,17 +1,16 @@
 import type { Query, Search } from '../client.ts';
 import { anyOf, nameIs, ofListed } from '../lists/clauses.ts';
 import { countValues, readValues } from '../lists/facets.ts';
-import { labels } from '../lists/labels.ts';
 import { hasWholeId, hasWholeName } from '../lists/plan-names.ts';
 import { type PageBounds, readHits } from '../pages.ts';
 import { beginsHiosId } from '../words.ts';
 import { emptyWords } from './everyday-words.ts';
 import { factAttributes } from './facts.ts';
-import { maxWords, toWords, type Vocabulary } from './phrase.ts';
+import { listedFilters, maxWords, toWords, type Vocabulary } from './phrase.ts';
+import { listPairs } from './unread.ts';
 
 /** More names than most insurers have in a state. */
 const maxNearest = 50;
-const facets = ['planYear', ...labels] as const;
 
 /** Asks one organization's plans, in one search, what a reading needs to know. Throws like `readHits`. */
 export async function findVocabulary(
@@ -20,14 +19,15 @@ export async function findVocabulary(
   org: string | undefined,
   bounds: Omit<PageBounds, 'limit'>,
 ): Promise<Vocabulary> {
-  const words = toWords(text)
-    .slice(0, maxWords)
-    .filter(({ key }) => !emptyWords.has(key));
+  const allWords = toWords(text).slice(0, maxWords);
+  const pairs = listPairs(allWords);
+  const words = allWords.filter(({ key }) => !emptyWords.has(key));
   const typed = words.map((word) => word.typed);
   const questions = [
     anyOf([hasWholeId(text), hasWholeName(text)]),
     ...typed.map(isInName),
     ...factAttributes.map((attributes) => ({ term: { attributes } })),
+    ...pairs.map((name) => ({ match_phrase: { name } })),
   ];
   const { items, aggregations = {} } = await readHits<{ planName?: string; issuer?: string }>(
     search,
@@ -46,7 +46,7 @@ export async function findVocabulary(
       },
       collapse: { field: 'planName.keyword' },
       sort: ['_score', { objectId: 'asc' }],
-      aggs: { ...countValues(facets), answers: { filters: { filters: questions } } },
+      aggs: { ...countValues(listedFilters), answers: { filters: { filters: questions } } },
       _source: ['planName', 'issuer'],
     },
   );
@@ -59,9 +59,10 @@ export async function findVocabulary(
   return {
     isWhole,
     known: new Set(typed.filter((_, at) => found[at])),
+    knownPairs: new Set(pairs.filter((_, at) => found[typed.length + factAttributes.length + at])),
     nearest: items.map(({ _source: plan }) => ({ planName: '', issuer: '', ...plan })),
     values: {
-      ...Object.fromEntries(facets.map((facet) => [facet, listValues(facet)])),
+      ...Object.fromEntries(listedFilters.map((facet) => [facet, listValues(facet)])),
       attribute: factAttributes.filter((_, at) => found[typed.length + at]),
     },
   };

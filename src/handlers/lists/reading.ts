@@ -13,7 +13,7 @@ export async function findPageByPhrase(context: InsuredContext, request: ListReq
   client.principal.surcharge?.(readingSurcharge);
   const vocabulary = await findVocabulary(context.search, filter.q, filter.org, page);
   const findCounties = await context.insurance.loadCountyFinder();
-  const reading = readPhrase(filter.q, vocabulary, {
+  const { findsNothing, ...reading } = readPhrase(filter.q, vocabulary, {
     thisYear: findNow().getFullYear(),
     // A list has one place. The request's ZIP code replaces one that was chosen for a city.
     findCounties: (words) =>
@@ -28,7 +28,8 @@ export async function findPageByPhrase(context: InsuredContext, request: ListReq
   const { q, county, zipCode, ...phrase } = reading.conditions;
   const found = await findPage(context, {
     ...request,
-    filter: { ...filter, q, phrase },
+    filter: { ...filter, q, phrase: findsNothing ? { objectId: [] } : phrase },
+    corrects: request.corrects && !findsNothing,
     ...(county !== undefined && {
       shopper: {
         people: [],

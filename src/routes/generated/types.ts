@@ -2907,7 +2907,7 @@ export interface components {
         /** @description How `q` was read. Only with `include=reading` and `q`. */
         PhraseReading: {
             conditions: components["schemas"]["PhraseConditions"];
-            /** @description The same filters for display, in the order of the text. */
+            /** @description The same filters for display, in the order of the text. A negation, span, or bound that cannot be applied has a label that begins with "Not understood", and the list is then empty. */
             filters: components["schemas"]["PhraseFilter"][];
             /**
              * @description The words that do not narrow the list.
@@ -2919,7 +2919,7 @@ export interface components {
             ignored: string[];
         };
         /**
-         * @description What the text asks for, in addition to the request's other filters. Each property means the same as the parameter of that name. `q` has the remaining words.
+         * @description What the text asks for, in addition to the request's other filters. Each property means the same as the parameter of that name. `q` has the remaining words. A negation or a span is given as the values that it leaves; an empty array means that none is left.
          * @example {
          *       "metalLevel": [
          *         "Gold"

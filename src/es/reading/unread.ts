@@ -1,0 +1,96 @@
+/**
+ * Finds the words that negate, span, or bound, but have become part of no filter. It is not enough to search for them in
+ * names: a search drops signs, completes "no" to "North", and finds "no vision" in "No Deductible + Vision".
+ */
+import { hasTooManyValues } from './allowed-values.ts';
+import { afterJoiningBut } from './everyday-words.ts';
+import { year } from './facts.ts';
+import { findKind, negation } from './negations.ts';
+import { hasRun, type Meaning, matchRuns, type Run, toParts, type Vocabulary, type Word } from './phrase.ts';
+import { level } from './spans.ts';
+
+const number = String.raw`(?:\$\d|(?!${year})\d{1,4}(?!\d))`;
+
+/** Unless they are in a name together with a neighbor, these always change what the text asks for. */
+const operators = [
+  negation,
+  String.raw`[<>]=?|\x2b|but(?!${afterJoiningBut})|excluded|than|between|to$|up(?= to)|(?<=(?:^| )(?:and|or|${level}) |\dk? )up`,
+  `(?:from|around|about|near|(?<!\\dk? )(?:to|through))(?= ${number})`,
+].join('|');
+
+/** These do so, too, but are also words of names such as Max Saver. */
+const comparatives = [
+  'above|after|before|below|better|beyond|down|earlier|exceeding|fewer|greater|higher|later|least|less|lower|max',
+  'maximum|min|minimum|more|most|newer|older|onwards?|over|post|pre|prior|since|till|under|until|within|worse',
+].join('|');
+
+const toPair = (keys: readonly string[], { start, end }: Run): readonly string[] =>
+  keys.slice(start, end + 1);
+
+/** Returns each of these words with the next one, to ask whether a service has them in its name. */
+export function listPairs(words: readonly Word[]): string[] {
+  const keys = words.map(({ key }) => key);
+  return matchRuns(keys, `${operators}|${comparatives}`)
+    .filter((run) => run.end < keys.length && isSpelledOut(words[run.start]))
+    .map((run) => toPair(keys, run).join(' '));
+}
+
+const isSpelledOut = (word: Word | undefined): boolean => /^\p{L}/u.test(word?.typed ?? '');
+
+/** Returns the runs that were not understood. Each consists of whole meanings. */
+export function findUnread(
+  words: readonly Word[],
+  meanings: readonly Meaning[],
+  vocabulary: Vocabulary,
+): Run[] {
+  // A single word has nothing to apply to, and may be the beginning of a name.
+  if (words.length === 1) return [];
+  const keys = words.map(({ key }) => key);
+  const names = vocabulary.nearest.map(({ issuer, planName }) => toParts(`${issuer} ${planName}`));
+  const meaningAt = (at: number) => meanings.find(({ start, end }) => start <= at && at < end);
+  const isLeftOver = ({ start }: Run) => meaningAt(start)?.keys.length === 1 && !meaningAt(start)?.filter;
+  const isInName = (run: Run) => {
+    const pair = run.end < keys.length ? toPair(keys, run) : keys.slice(-2);
+    const isFound = vocabulary.knownPairs?.has(pair.join(' ')) || names.some((parts) => hasRun(parts, pair));
+    return isFound && isSpelledOut(words[run.start]);
+  };
+  const isNumber = (at: number) => /^\$?\d/.test(keys[at] ?? '');
+  const compares = ({ start, end }: Run) =>
+    !vocabulary.known.has(words[start]?.typed ?? '') ||
+    isNumber(end) ||
+    isNumber(start - 1) ||
+    /^(?:and|or|at)$/.test(keys[start - 1] ?? '');
+  const isUnreadLink = ({ start, end, keys: [key] }: Run) => {
+    const [before, after] = [meaningAt(start - 1), meaningAt(end)];
+    if (before === undefined || after === undefined) return false;
+    // All filters must hold, so a list cannot have "gold or not HMO".
+    if (key === 'or') return isRestriction(before) || isRestriction(after);
+    const isOrdered = (at: number) => isNumber(at) || matchRuns(keys.slice(at, at + 1), level).length > 0;
+    if (before.filter === undefined && after.filter === undefined) return false;
+    return findKind(before) === findKind(after) || (isOrdered(start - 1) && isOrdered(end));
+  };
+  /** Adds what a word applies to: the next meaning that is not ignored or, at the end, the one before it. */
+  const withOperand = ({ start, end, keys: [key] }: Run) => {
+    const telling = meanings.filter(({ filter, name }) => filter ?? name);
+    const next = key === '+' ? undefined : telling.find((meaning) => meaning.start >= end);
+    if (next !== undefined) return { start, end: next.end };
+    const isLast = key === '+' || end === keys.length;
+    return isLast
+      ? { start: telling.findLast((meaning) => meaning.end <= start)?.start ?? start, end }
+      : { start, end: keys.length };
+  };
+  const withBothSides = ({ start, end }: Run) => ({
+    start: meaningAt(start - 1)?.start ?? start,
+    end: meaningAt(end)?.end ?? end,
+  });
+  const find = (pattern: string) =>
+    matchRuns(keys, pattern).filter((run) => isLeftOver(run) && !isInName(run));
+  return [
+    ...[...find(operators), ...find(comparatives).filter(compares)].map(withOperand),
+    ...find('to|through|or').filter(isUnreadLink).map(withBothSides),
+    ...meanings.filter(hasTooManyValues),
+  ].map(({ start, end }) => ({ start, end, keys: keys.slice(start, end) }));
+}
+
+const isRestriction = (meaning: Meaning): boolean =>
+  meaning.allowed !== undefined || /(?:Min|Max)$/.test(findKind(meaning) ?? '');
