@@ -111,6 +111,7 @@ test.each<[string, object]>([
   ['gold-hmo', { metalLevel: ['Gold'], planType: ['HMO'] }],
   ['gold - hmo', { metalLevel: ['Gold'], planType: ['HMO'] }],
   ['gold + vision', { metalLevel: ['Gold'], q: 'vision' }],
+  ['clear gold +', { metalLevel: ['Gold'], q: 'clear' }],
   ['no hmo/epo', { planType: ['PPO'] }],
   ['except hsa or bronze', { attribute: ['hsaEligible:No'], metalLevel: ['Gold', 'Silver'] }],
   ["I don't want an HMO", { planType: ['PPO', 'EPO'] }],

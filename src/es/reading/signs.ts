@@ -14,11 +14,11 @@ export function toWordsWithSigns(text: string, { nearest }: Vocabulary): Word[] 
     const previous = words[at - 1];
     const start = previous === undefined ? 0 : previous.index + previous.typed.length;
     const gap = text.slice(start, next?.index);
+    // A plus belongs to the word before it, whatever follows.
+    const withNeighbors = ({ key, index }: Word) =>
+      `${previous?.typed}${key === '+' ? gap.slice(0, index + 1) : gap + (next?.typed ?? '')}`;
     const signs = readGap(previous?.key ?? '', gap, next?.key ?? '')
-      .filter(
-        ({ key }) =>
-          previous === undefined || !isInName(previous.typed + (key === '+' ? key : gap + next?.typed)),
-      )
+      .filter((sign) => previous === undefined || !isInName(withNeighbors(sign)))
       .map((sign) => ({ ...sign, index: start + sign.index }));
     const isPlusOfName = next?.key === '+' && isInName(`${previous?.typed}+`);
     return next === undefined || isPlusOfName ? signs : [...signs, next];
