@@ -135,7 +135,7 @@ module.exports = {
       from: { path: `^src/(${readers}|writes)/`, pathNot: '\\.(test|fixture)\\.ts$' },
       to: {
         path: '^(src/|node:)|^[a-z_/]+$',
-        pathNot: `^src/((${readers}|${pure}|json|writes)/|insurance/places/counties\\.ts$|lib/(count|days|describe-problem|entity-tag|explained-error|error-reason|group-by|narrow|groups)\\.ts$|es/generated/tree\\.ts$|routes/generated/types\\.ts$)`,
+        pathNot: `^src/((${readers}|${pure}|json|writes)/|insurance/places/counties\\.ts$|lib/(count|days|describe-problem|entity-tag|explained-error|error-reason|group-by|narrow|groups|printable)\\.ts$|es/generated/tree\\.ts$|routes/generated/types\\.ts$)`,
       },
     },
     {
