@@ -707,6 +707,7 @@ export interface Texts {
   "Medicaid and CHIP are open all year.": {  };
   "Members of a federally recognized tribe can enroll through the Marketplace in any month.": {  };
   "Networks differ, even among one insurer’s plans.": {  };
+  "Outside open enrollment": {  };
   "Other ways to enroll": {  };
   "Pay stubs, W-2 forms or last year’s tax return": {  };
   "Search the insurer’s directory": {  };

@@ -30,10 +30,16 @@ const describeDaysLeft = (count: number): string =>
     : t('{count, plural, one {You have # day left.} other {You have # days left.}}', { count });
 
 /** The ways to enroll besides open enrollment, which may be under way: 45 CFR 155.420(c) and (d). */
-export function OtherWays({ market }: { readonly market: StateAndYear }) {
+export function OtherWays({
+  market,
+  mayBeOpen,
+}: {
+  readonly market: StateAndYear;
+  readonly mayBeOpen?: boolean;
+}) {
   return (
     <div>
-      <h3>{t('Other ways to enroll')}</h3>
+      <h3>{mayBeOpen ? t('Other ways to enroll') : t('Outside open enrollment')}</h3>
       <ul class="points">
         <li>
           {t(
