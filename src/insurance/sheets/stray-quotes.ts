@@ -98,8 +98,9 @@ export class QuoteCheck {
   #hasMovedCells(cell: string, cellCount: number): boolean {
     const isUnpaired = cell.split('"').length % 2 === 0;
     // A sentence may have a comma before a closing mark, which a space then follows.
-    const reachesNextMark =
-      cell.replaceAll('" ', ' ').includes(`${this.#delimiter}"`) || /[\r\n]"/.test(cell);
+    const opensCell = cell.replaceAll('" ', ' ').includes(`${this.#delimiter}"`);
+    const reachesNextMark = opensCell || /[\r\n]"/.test(cell);
+    if (isUnpaired && opensCell) return true;
     if (cell.startsWith('"') && reachesNextMark)
       return isUnpaired || cellCount !== this.#widthWithBlanks || !cell.endsWith('"');
     // After a digit, the mark may stand for inches.
@@ -108,12 +109,13 @@ export class QuoteCheck {
   }
 }
 
-/** A header that has swallowed a row may be too wide, so the rows below it say how many columns there are. */
+/** A damaged header may be too wide or too narrow, so the rows below it say how many columns there are. */
 export function checkHeader({ beginning, delimiter }: Table, row: number): QuoteFinding | undefined {
   const [header, ...below] = beginning.slice(row - 1);
   if (header === undefined || delimiter === undefined) return undefined;
   const widths = below.map(({ length }) => length).filter((length) => length >= header.length / 2);
-  const columns = widths.length === 0 ? header : header.slice(0, Math.max(...widths));
+  const width = widths.length === 0 ? header.length : Math.max(...widths);
+  const columns = Array.from({ length: width }, (_, at) => header[at] ?? '');
   return new QuoteCheck(columns, delimiter).check(header);
 }
 
