@@ -76,7 +76,12 @@ export class QuoteCheck {
     const laterRows = lines.map((line, index) =>
       index === lines.length - 1 ? [...line, ...texts.slice(at + 1)] : line,
     );
-    const longest = laterRows
+    // If the first line has the cells that complete its row, the others may be one row that has line breaks of its own.
+    const completesRow = first.length > 1 && ownRow.length === this.#width;
+    const unbroken = completesRow
+      ? [this.#split(laterRows.map((row) => row.join(this.#delimiter)).join(''))]
+      : [];
+    const longest = [...laterRows, ...unbroken]
       .filter((row) => isLike(row, ownRow))
       .reduce((most, row) => Math.max(most, row.length), 0);
     // The last line of a real note in the first column looks like a row, but there are not enough cells for two.
