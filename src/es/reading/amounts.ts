@@ -56,9 +56,7 @@ export function readAmount(run: Run): Meaning {
   const [name, title] = ofLimit
     ? ['outOfPocketLimit', 'Out-of-pocket maximum']
     : ['deductible', 'Deductible'];
-  const [low = 0, high = low] = matchRuns(keys, amount)
-    .map(toNumber)
-    .sort((a, b) => a - b);
+  const [low = 0, high = low] = readNumbers(matchRuns(keys, amount)).sort((a, b) => a - b);
   const toFilter = (text: string, conditions: object) => ({
     ...run,
     filter: { label: `${title} ${text}`, conditions },
@@ -70,6 +68,14 @@ export function readAmount(run: Run): Meaning {
   return matchRuns(bound.keys, `^(?:${atMost}|${orLess})`).length > 0
     ? toFilter(`up to ${toDollars(high)}`, max)
     : toFilter(`at least ${toDollars(low)}`, min);
+}
+
+/** In "$1-2k", the `k` belongs to both amounts. */
+function readNumbers(amounts: readonly Run[]): number[] {
+  const numbers = amounts.map(toNumber);
+  const [first = 0, second = 0] = numbers;
+  const sharesThousands = amounts[1]?.keys[0]?.endsWith('k') && first * 1_000 < second;
+  return sharesThousands ? [first * 1_000, second] : numbers;
 }
 
 const toNumber = ({ keys: [key = ''] }: Run) => readNumber(key);

@@ -83,8 +83,12 @@ function listNegated(
       ? isSameKind && hasSlash
       : isSameKind || link === 'or' || link === 'nor';
     if (!continues) {
-      // "Except gold and HMO" may or may not exclude the HMOs.
-      isClear &&= !(isException && link === 'and');
+      // "Except gold and HMO", "no gold/HMO", "-hmo,ppo", and "no gold, HMO, or EPO" may or may not exclude the rest.
+      const hasComma = quote(last.end - 1, last.end + 1).includes(',');
+      const endsInOr = words.slice(next.end).some(({ key }) => key === 'or' || key === 'nor');
+      const mayBeListed =
+        hasComma && (isException || isSameKind || (endsInOr && !isPrefix(words[run.start])));
+      isClear &&= !(hasSlash || mayBeListed || (isException && link === 'and'));
       break;
     }
     // "Not HMO, PPO" may ask for PPOs, but "not HMO, PPO, or EPO" does not.

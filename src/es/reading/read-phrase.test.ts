@@ -120,6 +120,18 @@ test.each<[string, object]>([
   ['after 2025 and before next year', { planYear: [2026] }],
   ['bronze to gold but not silver', { metalLevel: ['Gold', 'Expanded Bronze'] }],
   ['gold and under $2,000', { metalLevel: ['Gold'], deductibleMax: 2000 }],
+  ['gold and lower deductible', { metalLevel: ['Gold'] }],
+  ['silver and better coverage', { metalLevel: ['Silver'], q: 'better coverage' }],
+  [
+    'silver or better deductible under 500',
+    { metalLevel: ['Silver', 'Gold', 'Platinum'], deductibleMax: 500 },
+  ],
+  ['gold ..2026', { planYear: [2025, 2026], metalLevel: ['Gold'] }],
+  ['..2026', { planYear: [2025, 2026] }],
+  ['deductible ..1500', { deductibleMax: 1500 }],
+  ['2026 on gold', { planYear: [2026, 2027], metalLevel: ['Gold'] }],
+  ['$1-2k deductible', deductible(1000, 2000)],
+  ['$500-2k deductible', deductible(500, 2000)],
   ['$1,000-$3,000', deductible(1000, 3000)],
   ['deductible 1500 max', { deductibleMax: 1500 }],
   ['&', { q: '&' }],
@@ -149,6 +161,18 @@ test.each(
   const { findsNothing, filters } = read(text, otherValues);
   expect(findsNothing).toBe(true);
   expect(filters.map(({ label }) => label)).toContain(`Not understood: “${words}”`);
+});
+
+test.each([
+  'no bronze, hmo, or epo',
+  'all except hmo, bronze',
+  'no hmo/bronze',
+  '-hmo,ppo',
+  '2026- gold',
+  '2026.. gold',
+  'deductible 1500- gold',
+])('%s finds nothing, because the reach of its negation or span is unclear', (text) => {
+  expect(read(text).findsNothing).toBe(true);
 });
 
 test('a pattern that could take more than linear time is refused', () => {

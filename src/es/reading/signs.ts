@@ -33,6 +33,7 @@ function readGap(previous: string, gap: string, next: string): Word[] {
   const trimmed = gap.trim();
   const toSign = (key: string, typed: string): Word => ({ key, typed, index: gap.lastIndexOf(typed) });
   if (dash.test(trimmed) && isSpan(previous, gap, next)) return [toSign('to', trimmed)];
+  if (gap.trimStart() === '..' && findScale(next) !== undefined) return [toSign('<=', trimmed)];
   const signs: Word[] = [];
   const isOrdered = findScale(previous) !== undefined;
   // "Gold + Vision" and "gold+hmo" only join two words.
@@ -57,7 +58,9 @@ function isSpan(previous: string, gap: string, next: string): boolean {
   if (scale === 'year' && isTight && /^[2-4]\d$/.test(next)) return true;
   // "2026-" is a span without its end.
   if (scale !== undefined && next === '') return true;
-  if (scale === undefined || scale !== findScale(next)) return false;
+  // So is "2026- gold". In "Gold- HMO", the dash only separates two words.
+  if (scale !== findScale(next)) return (scale === 'year' || scale === 'amount') && /^\S+\s/.test(gap);
+  if (scale === undefined) return false;
   const isAscending = readNumber(previous) < readNumber(next);
   // "Gold 1500 - $500 deductible" has two separate amounts.
   if (scale === 'amount') return isTight || isAscending;

@@ -22,18 +22,22 @@ interface Bound {
 
 /** In "gold and under $2,000" and "gold and after 2025", the word belongs to what follows it. */
 const noAmountFollows = String.raw`(?! ${amount}(?!\S))`;
+/** "Gold and lower premiums" wishes for low premiums, but "gold and lower, deductible under 500" bounds the level. */
+const wished =
+  '(?:cost|price|premium|rate|deductible|copay|benefit|network)s?|priced|monthly|out of pocket|oop|coverage';
+const noWishFollows = String.raw`(?! than| (?:${wished})(?!\S)(?!(?: \S{1,12}){0,3} ${amount}(?!\S)))`;
 const noYearFollows = String.raw`(?! (?:\d|py|last|this|next))`;
 
 const bounds: readonly Bound[] = [
   {
     before: '>=|at least|at or above|(?:in|on) or after|since|starting(?: at| in| from| with)?|minimum',
-    after: String.raw`\x2b|onwards?|upwards?|on$|up$|(?:and|or) (?:up(?! to)|(?:higher|better|later|newer|beyond|more)(?! than)|(?:above|over)${noAmountFollows}|after${noYearFollows})`,
+    after: String.raw`\x2b|onwards?|upwards?|on$|(?<=\d )on(?= (?:${level}|[eph][mp]o))|up$|(?:and|or) (?:up(?! to)|(?:higher|better|later|newer|beyond|more)${noWishFollows}|(?:above|over)${noAmountFollows}|after${noYearFollows})`,
     label: 'From',
     accepts: (rank, limit) => rank >= limit,
   },
   {
     before: '<=|at most|at or below|(?:in|on) or before|up ?to|through|until|till',
-    after: `(?:and|or) (?:down|(?:lower|worse|earlier|older|less)(?! than)|(?:below|under)${noAmountFollows}|before${noYearFollows})`,
+    after: `(?:and|or) (?:down|(?:lower|worse|earlier|older|less)${noWishFollows}|(?:below|under)${noAmountFollows}|before${noYearFollows})`,
     label: 'Up to',
     accepts: (rank, limit) => rank <= limit,
   },
