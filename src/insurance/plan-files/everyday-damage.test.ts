@@ -174,3 +174,21 @@ test.each(Object.entries(readers))(
     await expect(read(lines.map(quote).join('\n'))).rejects.toThrow('whole lines are in quotation marks');
   },
 );
+
+test('a swallowed row is reported although its commas look like those of a sentence', async () => {
+  const census = 'Name,DOB,ZIP,Notes\nAnn,1/2/1980,77004,"new hire\nBob, 3/4/1990,77005,ok"\n';
+  const table = [
+    'plan,planYear,planName,deductible,benefit,copay,out-of-network copay,notes',
+    'A,2026,Gold 500,500,Specialist,$25,100,"note',
+    'B,2026,Gold 900,900,Specialist,$95,150,x"',
+  ].join('\n');
+  for (const { said } of [await readers.census.read(census), await readers.plans.read(table)])
+    expect(JSON.stringify(said)).toContain('quotation mark');
+});
+
+test('a narrow table is read although a line of an address looks like a row', async () => {
+  const { result } = await readers.census.read(
+    'Name,Age,Address\nAnn,40,"12 Main St\nHouston,TX,77004"\nBob,30,x\n',
+  );
+  expect(result.employees).toHaveLength(2);
+});

@@ -16,6 +16,8 @@ export interface QuoteFinding {
 const minShareOfRow = 0.75;
 /** The share of columns in which two rows of one table agree on whether they have digits. */
 const minAgreement = 2 / 3;
+/** In a narrower table, a real line such as "Houston,TX,77004" can look like a row, so it only gets a warning. */
+const minSureWidth = 4;
 
 const lineBreak = /\r\n|\n|\r/;
 const quoteOrLineBreak = /["\r\n]/;
@@ -49,12 +51,16 @@ export class QuoteCheck {
     for (const [at, cell] of cells.entries()) {
       if (!isSuspect(cell)) continue;
       const share = this.#measureRowInside(cell, texts, at);
-      if (share >= 1)
+      if (share >= 1 && this.#width >= minSureWidth)
         return {
           text: `has a quotation mark in column ${at + 1} that makes the next rows part of that cell. Remove the mark, or close it in the same row. If the cell really has those lines, save the table as a workbook`,
           hasLostRows: true,
         };
-      if (share > minShareOfRow || this.#hasMovedCells(cell, cells.length))
+      if (
+        share > minShareOfRow ||
+        this.#hidesExactRows(cell, texts, at) ||
+        this.#hasMovedCells(cell, cells.length)
+      )
         return {
           text: `seems to have a stray or missing quotation mark near column ${at + 1}, so values may be lost or in the wrong columns. Check the row in a text editor`,
           hasLostRows: false,
@@ -69,15 +75,11 @@ export class QuoteCheck {
 
   /** Returns how much of a further row begins inside a cell: 1 or more for a whole one, and about 0 for a real note. */
   #measureRowInside(cell: string, texts: readonly string[], at: number): number {
-    const [first = [], ...lines] = cell.split(lineBreak).map((line) => this.#split(line));
-    if (lines.length === 0) return 0;
-    // These are the rows that the file would have without the marks.
-    const ownRow = [...texts.slice(0, at), ...first];
-    const laterRows = lines.map((line, index) =>
-      index === lines.length - 1 ? [...line, ...texts.slice(at + 1)] : line,
-    );
+    const lines = cell.split(lineBreak).map((line) => this.#split(line));
+    const [ownRow = [], ...laterRows] = toRowsWithoutMarks(lines, texts, at);
+    if (laterRows.length === 0) return 0;
     // If the first line has the cells that complete its row, the others may be one row that has line breaks of its own.
-    const completesRow = first.length > 1 && ownRow.length === this.#width;
+    const completesRow = ownRow.length > at + 1 && ownRow.length === this.#width;
     const unbroken = completesRow
       ? [this.#split(laterRows.map((row) => row.join(this.#delimiter)).join(''))]
       : [];
@@ -88,6 +90,15 @@ export class QuoteCheck {
     const cellCount = laterRows.reduce((sum, row) => sum + row.length - 1, ownRow.length + 1);
     const width = Math.max(Math.min(this.#width, texts.length), this.#width / 2, 2);
     return Math.min(longest, cellCount / 2) / width;
+  }
+
+  /** Whether the commas that `#split` takes for a sentence's would give whole rows, such as those of "$25,100". */
+  #hidesExactRows(cell: string, texts: readonly string[], at: number): boolean {
+    const lines = cell.split(lineBreak).map((line) => line.split(this.#delimiter));
+    const [ownRow = [], ...laterRows] = toRowsWithoutMarks(lines, texts, at);
+    const isWhole = ({ length }: readonly string[]) =>
+      length >= this.#width && length <= this.#widthWithBlanks;
+    return isWhole(ownRow) && laterRows.some((row) => isWhole(row) && isLike(row, ownRow));
   }
 
   /** Splits a line into cells, but not at the commas of a sentence such as "Up to $1,500, once a year." */
@@ -123,6 +134,14 @@ export function checkHeader({ beginning, delimiter }: Table, row: number): Quote
   const columns = Array.from({ length: width }, (_, at) => header[at] ?? '');
   return new QuoteCheck(columns, delimiter).check(header);
 }
+
+/** Returns the rows that the file would have without the marks around a cell, whose lines are split into cells. */
+const toRowsWithoutMarks = (lines: readonly string[][], texts: readonly string[], at: number): string[][] =>
+  lines.map((line, index) => [
+    ...(index === 0 ? texts.slice(0, at) : []),
+    ...line,
+    ...(index === lines.length - 1 ? texts.slice(at + 1) : []),
+  ]);
 
 /** Whether a line has its numbers where a row has them. A list of words or codes in a note does not. */
 function isLike(line: readonly string[], row: readonly string[]): boolean {
