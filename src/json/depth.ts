@@ -1,8 +1,4 @@
-/**
- * Maximum nesting depth of lists and objects in JSON. A plan needs five levels. Parsers, validators and patches
- * recurse, and some take more than linear time in the depth.
- */
-export const maxJsonDepth = 64;
+export { maxJsonDepth } from './max-depth.ts';
 
 const quote = 0x22;
 const colon = 0x3a;

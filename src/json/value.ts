@@ -1,4 +1,4 @@
-import { maxJsonDepth } from './depth.ts';
+import { maxJsonDepth } from './max-depth.ts';
 
 /** A JSON value from `JSON.parse`, which may be changed. */
 export type Json = null | boolean | number | string | Json[] | JsonObject;

@@ -11,7 +11,7 @@ test('the files that browsers load at once are few and small', async () => {
   const first = ['style.css', ...withChunks(files, ['main.js'])];
   expect(first.length).toBe(3);
   expect(gzipSync(files['prefetch.js']).length).toBeLessThan(3_000);
-  expect(gzipSync(first.map((name) => files[name]).join('')).length).toBeLessThan(75_500);
+  expect(gzipSync(first.map((name) => files[name]).join('')).length).toBeLessThan(75_000);
 });
 
 test('finds services of both kinds by the beginnings of words', () => {
