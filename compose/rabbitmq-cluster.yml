@@ -4,8 +4,9 @@ x-node: &node
   restart: unless-stopped
   mem_limit: 512m
   stop_grace_period: 30s
+  # After a stop, the first node becomes healthy only once a second one runs, so these must not wait for its health.
   depends_on:
-    rabbitmq: { condition: service_healthy }
+    rabbitmq: { condition: service_started }
   networks:
     default: { aliases: [broker] }
   healthcheck:
