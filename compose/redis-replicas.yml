@@ -1,6 +1,15 @@
 # Redis with two replicas and three Sentinels, so that writes survive the loss of any of them. Add this file to
 # COMPOSE_FILE. To survive the loss of a machine, run each pair of server and Sentinel on a machine of its own.
+
+# Redis and Sentinel do nothing else while they look up a name. Docker passes the name of a stopped container on to the
+# host's name server, and if that is slow, no failover ever happens. With ndots set, Docker answers a name without dots
+# by itself. The host's search domains would add dots, so they are removed.
+x-lookups: &lookups
+  dns_opt: ['ndots:1']
+  dns_search: ['.']
+
 x-server: &server
+  <<: *lookups
   image: redis:${REDIS_VERSION}
   restart: unless-stopped
   entrypoint: [sh, /start.sh]
@@ -45,6 +54,7 @@ x-role: &role
 
 services:
   redis:
+    <<: *lookups
     hostname: redis
     entrypoint: [sh, /start.sh]
     command: [server]
