@@ -14,7 +14,7 @@ import { writeComposeSecrets } from './secrets.ts';
 import { readComposeParts } from './status.ts';
 
 /** As in docs/operate/compose.md. */
-const neededGb = 6;
+const neededGb = 8;
 const pollMs = 500;
 
 interface StartOptions {
