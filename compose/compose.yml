@@ -117,9 +117,12 @@ services:
     volumes:
       - ./proxy/nginx.conf:/etc/nginx/nginx.conf:ro
       - ./proxy/planbase.conf:/etc/nginx/planbase.conf:ro
-    # Once a response has begun, nginx never resumes sending a request that has filled its socket, so an import would hang.
-    # This buffer holds all that `planbase import` sends ahead of the answers. It is the container's, not the host's.
-    sysctls: { net.ipv4.tcp_wmem: 4096 33554432 33554432 }
+    # Once a response has begun, nginx never resumes sending a request that has filled its socket. The send buffer
+    # therefore has room for the 4 MB that an import may send ahead of its results. A paused export fills one buffer of
+    # each kind, and both count toward mem_limit. These settings are the container's, not the host's.
+    sysctls:
+      net.ipv4.tcp_wmem: 4096 8388608 8388608
+      net.ipv4.tcp_rmem: 4096 131072 1048576
     ports: ['${API_ADDRESS}:8080']
     mem_limit: 128m
     depends_on:
