@@ -24,7 +24,8 @@ COPY local local
 COPY cli cli
 COPY src src
 # The committed page is that of the last release. The packages get a layer of their own, which seldom changes.
-RUN bun --no-install src/web/build.ts && rm -r node_modules package-lock.json
+# COPY keeps the checkout's permissions, which shut the image's user out if it was made with umask 027.
+RUN bun --no-install src/web/build.ts && rm -r node_modules package-lock.json && chmod -R a+rX .
 
 FROM oven/bun:${BUN_VERSION}-slim AS planbase
 LABEL org.opencontainers.image.title="Planbase" \
@@ -60,10 +61,7 @@ RUN bun install --production --frozen-lockfile --ignore-scripts
 FROM oven/bun:${BUN_VERSION}-slim AS issuer
 WORKDIR /app
 COPY --from=issuer-packages /app/node_modules node_modules
-COPY package.json tsconfig.json ./
-COPY packages/planbase-client packages/planbase-client
-COPY local local
-COPY src src
+COPY --from=sources /app ./
 USER 65532:65532
 EXPOSE 9000
 HEALTHCHECK --interval=5s --timeout=4s --start-period=60s --retries=3 \

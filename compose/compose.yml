@@ -112,7 +112,8 @@ services:
   proxy:
     <<: *hardened
     image: nginx:${NGINX_VERSION}
-    cap_add: [CHOWN, SETGID, SETUID]
+    # DAC_OVERRIDE lets the master process read the files of a checkout that was made with umask 027. Workers drop it.
+    cap_add: [CHOWN, DAC_OVERRIDE, SETGID, SETUID]
     tmpfs: [/tmp, /var/cache/nginx, /run]
     volumes:
       - ./proxy/nginx.conf:/etc/nginx/nginx.conf:ro
@@ -165,10 +166,13 @@ services:
     image: rabbitmq:${RABBITMQ_VERSION}-management
     restart: unless-stopped
     hostname: rabbitmq
+    entrypoint: [sh, /start.sh]
+    command: [rabbitmq-server]
     secrets:
       - { source: rabbitmq.conf, target: /etc/rabbitmq/conf.d/20-user.conf }
     volumes:
       - rabbitmq:/var/lib/rabbitmq
+      - ./rabbitmq/start.sh:/start.sh:ro
       - ./rabbitmq/rabbitmq.conf:/etc/rabbitmq/conf.d/10-planbase.conf:ro
       - ./rabbitmq/enabled_plugins:/etc/rabbitmq/enabled_plugins:ro
     networks:

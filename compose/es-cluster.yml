@@ -91,6 +91,8 @@ services:
   # Sets up the users of Planbase and Kibana, then exits.
   elasticsearch-users:
     image: docker.elastic.co/elasticsearch/elasticsearch:${ELASTIC_VERSION}
+    # The image's own user cannot read the files of a checkout that was made with umask 027.
+    user: '0'
     entrypoint: [bash, /users.sh]
     environment:
       NAME_PREFIX: ${NAME_PREFIX:-planbase}

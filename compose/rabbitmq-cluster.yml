@@ -14,18 +14,14 @@ x-node: &node
     interval: 5s
     timeout: 20s
     retries: 30
-  entrypoint: &entrypoint [bash, -c]
-  command: &command
-    - install -m 400 -o rabbitmq -g rabbitmq /run/secrets/rabbitmq_cookie /var/lib/rabbitmq/.erlang.cookie;
-      exec docker-entrypoint.sh rabbitmq-server
+  entrypoint: [sh, /start.sh]
+  command: [rabbitmq-server]
   secrets: &secrets
     - { source: rabbitmq.conf, target: /etc/rabbitmq/conf.d/20-user.conf }
     - rabbitmq_cookie
 
 services:
   rabbitmq:
-    entrypoint: *entrypoint
-    command: *command
     secrets: *secrets
     volumes: [./rabbitmq/cluster.conf:/etc/rabbitmq/conf.d/30-cluster.conf:ro]
 
@@ -34,6 +30,7 @@ services:
     hostname: rabbitmq2
     volumes:
       - rabbitmq2:/var/lib/rabbitmq
+      - ./rabbitmq/start.sh:/start.sh:ro
       - ./rabbitmq/rabbitmq.conf:/etc/rabbitmq/conf.d/10-planbase.conf:ro
       - ./rabbitmq/cluster.conf:/etc/rabbitmq/conf.d/30-cluster.conf:ro
       - ./rabbitmq/enabled_plugins:/etc/rabbitmq/enabled_plugins:ro
@@ -43,6 +40,7 @@ services:
     hostname: rabbitmq3
     volumes:
       - rabbitmq3:/var/lib/rabbitmq
+      - ./rabbitmq/start.sh:/start.sh:ro
       - ./rabbitmq/rabbitmq.conf:/etc/rabbitmq/conf.d/10-planbase.conf:ro
       - ./rabbitmq/cluster.conf:/etc/rabbitmq/conf.d/30-cluster.conf:ro
       - ./rabbitmq/enabled_plugins:/etc/rabbitmq/enabled_plugins:ro

@@ -6,6 +6,11 @@ cd "$(dirname "${BASH_SOURCE[0]}")"
 umask 022
 mkdir -p -m 700 secrets
 
+# Prometheus and the API never run as root, so they could not read these in a checkout that was made with umask 027.
+for path in observability/prometheus.yml observability/alerts.yml site; do
+  if [ -w "$path" ]; then chmod a+rX "$path"; fi
+done
+
 # create NAME TEXT: writes a secret, unless it exists.
 create() { [ -e "secrets/$1" ] || printf '%s\n' "$2" > "secrets/$1"; }
 random() { head -c 24 /dev/urandom | base64 | tr '+/' '-_'; }

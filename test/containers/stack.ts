@@ -29,10 +29,17 @@ const replacementImages: Readonly<Record<string, string>> = {
   elasticsearch: `docker.elastic.co/elasticsearch/elasticsearch:${variables['ELASTIC_VERSION']}`,
 };
 
-/** Copies the project without ignored files into the engine's root, and creates the secrets there. */
+/** Copies the project without ignored files into the engine's root, as if a user with umask 027 had cloned it. */
+export async function placeClone(engine: Engine, path: string): Promise<void> {
+  copyCheckout(join(engine.root, path));
+  await engine.run(['chown', '--recursive', '4321:4321', path]);
+  await engine.run(['chmod', '--recursive', 'g-w,o=', path]);
+}
+
+/** Places a clone at /planbase, and creates the secrets there. */
 export async function placeProject(engine: Engine): Promise<void> {
   const target = join(engine.root, 'planbase');
-  copyCheckout(target);
+  await placeClone(engine, '/planbase');
   cpSync(join(import.meta.dir, 'override.yml'), join(target, 'compose', 'dev.override.yml'));
   await engine.run(['/planbase/compose/secrets.sh']);
   // Without authentication, and in one network namespace: see override.yml.

@@ -18,8 +18,7 @@ ENTRYPOINT ["docker-entrypoint.sh"]
 CMD ["redis-server"]
 
 FROM planbase-test/base AS rabbitmq
-ENV HOME=/var/lib/rabbitmq LANG=C.UTF-8 RABBITMQ_CONFIG_FILES=/etc/rabbitmq/conf.d \
-    RABBITMQ_ENABLED_PLUGINS_FILE=/etc/rabbitmq/enabled_plugins PATH=/usr/lib/rabbitmq/bin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+ENV HOME=/var/lib/rabbitmq LANG=C.UTF-8 PATH=/usr/lib/rabbitmq/bin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 RUN mkdir -p /etc/rabbitmq/conf.d && chown -R rabbitmq:rabbitmq /etc/rabbitmq /var/lib/rabbitmq \
   && rm -f /var/lib/rabbitmq/.erlang.cookie
 COPY gosu.sh /usr/local/bin/gosu
