@@ -2142,7 +2142,10 @@ paths:
         - $ref: '#/components/parameters/ChangeReason'
         - name: Prefer
           in: header
-          description: With `handling=strict` (RFC 7240), the import rejects the same plans as a strict write.
+          description: >-
+            With `handling=strict` (RFC 7240), the import rejects the same plans as a strict write. With `read-ahead`,
+            it reads the whole body, or its first 1,000 lines or 2 MiB, before it writes or responds. A request within
+            those limits then cannot stall behind nginx, which may stop sending once a response has begun.
           schema: { type: string, maxLength: 1024 }
           example: handling=strict
         - $ref: '#/components/parameters/ChangeSet'

@@ -24,11 +24,7 @@ const token = /^[!#$%&'*+.^_`|~0-9a-z-]+$/;
  */
 export function parsePreferences(header: string | undefined): Preferences {
   if (header === undefined) return none;
-  const found = new Map<string, string>();
-  for (const text of header.split(',')) {
-    const [name, value] = parsePreference(text);
-    if (token.test(name) && !value.includes('"') && !found.has(name)) found.set(name, value);
-  }
+  const found = listPreferences(header);
   const wait = found.get('wait');
   const waitS =
     wait !== undefined && /^[0-9]{1,9}$/.test(wait) ? Math.min(Number(wait), maxWaitS) : undefined;
@@ -45,6 +41,19 @@ export function parsePreferences(header: string | undefined): Preferences {
     strict,
     applied: applied.length > 0 ? applied.join(', ') : undefined,
   };
+}
+
+/** Returns whether `Prefer` asks an import to read its body before it responds. */
+export const prefersReadAhead = (header = ''): boolean => listPreferences(header).has('read-ahead');
+
+/** Returns the value of each preference, by its name. */
+function listPreferences(header: string): ReadonlyMap<string, string> {
+  const found = new Map<string, string>();
+  for (const text of header.split(',')) {
+    const [name, value] = parsePreference(text);
+    if (token.test(name) && !value.includes('"') && !found.has(name)) found.set(name, value);
+  }
+  return found;
 }
 
 /** Returns name in lower case and value, without quotes; parameters are ignored. */

@@ -1,16 +1,20 @@
 import { Failure } from '../../lib/failure.ts';
+import { disconnected } from '../../lib/in-turns.ts';
 import { ownerOf } from '../../limits/shared-limit.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
 import type { Context } from '../context.ts';
 import { Body } from '../imports/body.ts';
 import { LineWriter } from '../imports/line-writer.ts';
+import { readAhead } from '../imports/read-ahead.ts';
 import { answerLines } from '../imports/window.ts';
 import { acquireSlot } from '../limits.ts';
-import { parsePreferences } from '../preferences.ts';
+import { parsePreferences, prefersReadAhead } from '../preferences.ts';
 import { requireOwnStore, toAuthor } from '../writes.ts';
 
 /** Redis syncs concurrent writes to disk together: 256 lines in flight are 50 % faster than 64. */
 const inFlight = { lines: 256, bytes: 2 * 1_048_576 };
+/** No line is in flight yet while these are read, so the same reservation covers them. */
+const ahead = { lines: 1_000, bytes: inFlight.bytes };
 
 /** `POST /v1/imports` */
 export const importPlans: Handlers<Context>['importPlans'] = async (request, context) => {
@@ -43,13 +47,26 @@ export const importPlans: Handlers<Context>['importPlans'] = async (request, con
       slot.dispose();
     }
   };
+  const readFirstLines = async () => {
+    try {
+      const lines = await readAhead(incoming.lines(), ahead);
+      request.signal.throwIfAborted();
+      return lines;
+    } catch {
+      // Only a lost connection makes the body fail. There is no response yet, whose end would free the slot.
+      await end();
+      throw disconnected();
+    }
+  };
+  const readsAhead = prefersReadAhead(headers.prefer);
   const answers = answerLines(
-    incoming.lines(),
+    readsAhead ? await readFirstLines() : incoming.lines(),
     writer.write,
     end,
     inFlight,
     context.importHeartbeatMs,
     query.hasToken ? writer.token : undefined,
   );
-  return { status: 200, headers: strict ? { 'preference-applied': 'handling=strict' } : {}, body: answers };
+  const applied = [...(strict ? ['handling=strict'] : []), ...(readsAhead ? ['read-ahead'] : [])].join(', ');
+  return { status: 200, headers: applied ? { 'preference-applied': applied } : {}, body: answers };
 };
