@@ -16,22 +16,90 @@ const connect = (server: { readonly url: URL }, say: (text: string) => void) => 
   say,
 });
 
-test('names a proxy that holds the import back', async () => {
-  const isSaid = Promise.withResolvers<string>();
-  const proxy = Bun.serve({
+const fromTexts = (texts: readonly string[]) =>
+  readLines(new Blob([texts.join('\n')]).stream().getReader(), 2_000_000);
+
+/** An API that creates every line, and records each request. `respond` can replace a response. */
+function serveImports(respond = (results: string, _body: string) => new Response(results)) {
+  const requests = [];
+  const server = Bun.serve({
     hostname: '127.0.0.1',
     port: 0,
     async fetch(request) {
-      await request.text();
-      await isSaid.promise;
-      return new Response('{"line":1,"status":201,"outcome":"created"}\n');
+      const body = await request.text();
+      const texts = body.split('\n').filter(Boolean);
+      requests.push({ texts, changeSet: request.headers.get('change-set') });
+      return respond(texts.map((_, at) => `{"line":${at + 1},"status":201}\n`).join(''), body);
     },
   });
-  const sender = new Sender(lines(), () => {});
-  const finished = sendAll(sender, connect(proxy, isSaid.resolve), 10);
-  expect(await isSaid.promise).toContain('proxy_request_buffering off');
-  expect(await finished).toBe(true);
-  await proxy.stop(true);
+  const countLines = () => requests.map(({ texts }) => texts.length);
+  return { url: server.url, requests, countLines, [Symbol.asyncDispose]: () => server.stop(true) };
+}
+
+const ignore = () => {};
+
+test.each([
+  ['many lines', Array(2_100).fill(4), [1_000, 1_000, 100]],
+  ['long lines', [400_000, 400_000, 400_000, 1_500_000, 4], [2, 1, 1, 1]],
+  ['no lines', [], [0]],
+])('%s are sent in order, in bounded requests of one change set', async (_, lengths, linesPerRequest) => {
+  await using api = serveImports();
+  const texts = lengths.map((length, at) => `${at}`.padEnd(length, '.'));
+  const connection = connect(api, ignore);
+  const target = { ...connection.target, change: { 'change-set': 'one' } };
+  await sendAll(new Sender(fromTexts(texts), ignore), { ...connection, target });
+  expect(api.countLines()).toEqual(linesPerRequest);
+  expect(api.requests.flatMap((request) => request.texts)).toEqual(texts);
+  expect(new Set(api.requests.map(({ changeSet }) => changeSet))).toEqual(new Set(['one']));
+});
+
+test('a line is sent although the next one never comes, and Ctrl-C ends the wait for that', async () => {
+  await using api = serveImports();
+  async function* paused() {
+    yield* lines();
+    await new Promise(ignore);
+  }
+  const interrupt = new AbortController();
+  const sender = new Sender(paused(), () => setTimeout(() => interrupt.abort(), 20));
+  const isFinished = await sendAll(sender, { ...connect(api, ignore), signal: interrupt.signal });
+  expect({ isFinished, answered: sender.answered }).toEqual({ isFinished: false, answered: 1 });
+});
+
+/** Returns a body that begins with `first`, and ends with `rest` once that resolves. */
+async function* inTwoParts(first: string, rest: Promise<string>) {
+  yield first;
+  yield await rest;
+}
+
+const sixLines = Array(6).fill('.'.repeat(15_000));
+
+test('after a request stalls on its way to an older API, the rest is sent in small ones', async () => {
+  const stall = () => inTwoParts('\n', new Promise(ignore));
+  await using api = serveImports((results, body) => new Response(body.length > 32_000 ? stall() : results));
+  const said = [];
+  await sendAll(
+    new Sender(fromTexts(sixLines), ignore),
+    connect(api, (text) => said.push(text)),
+    200,
+  );
+  expect(api.countLines().slice(-3)).toEqual([2, 2, 2]);
+  expect(said).toEqual([expect.stringContaining('a proxy may be holding the request back')]);
+});
+
+test('a slow request is not sent again if the API has read all of it', async () => {
+  const headers = { 'preference-applied': 'read-ahead' };
+  await using api = serveImports(
+    (results) =>
+      new Response(
+        inTwoParts(
+          '\n',
+          Bun.sleep(1_200).then(() => results),
+        ),
+        { headers },
+      ),
+  );
+  await sendAll(new Sender(fromTexts(sixLines), ignore), connect(api, ignore), 1_000);
+  expect(api.countLines()).toEqual([6]);
 });
 
 test('an answer that cannot be recorded ends the import, and is not taken for a lost connection', async () => {
@@ -125,7 +193,7 @@ test('a token that expires is renewed, and a line that is too long fails in its 
     newToken: async () => `t${received.length}`,
   });
   expect([received, statuses, sender.token]).toEqual([
-    ['Bearer t0 1\n\n3\n', 'Bearer t1 \n3\n'],
+    ['Bearer t0 1\n3\n', 'Bearer t1 3\n'],
     [201, 413, 200],
     '10',
   ]);

@@ -6,12 +6,6 @@ import type { Sender, SessionEnd, Target } from './sender.ts';
 const maxAttempts = 10;
 const maxRetryDelayMs = 5_000;
 
-/** The API sends at least a blank line every `IMPORT_HEARTBEAT_MS`, 15 s by default. */
-const usualSilenceMs = 20_000;
-const buffered =
-  'No response yet. A proxy in front of the API may be buffering the whole import: ' +
-  'turn that off (in nginx: proxy_request_buffering off; proxy_buffering off).';
-
 /** The API that gets the lines, and its tokens. */
 export interface Connection {
   readonly target: Omit<Target, 'token'>;
@@ -26,23 +20,16 @@ export interface Connection {
 /**
  * Sends all lines and reconnects as needed. Returns false when interrupted; throws if there is no progress.
  *
- * @param silenceMs time without any response after which a proxy is suspected
+ * @param silenceMs time without an answer after which a request counts as stalled
  */
-export async function sendAll(
-  sender: Sender,
-  connection: Connection,
-  silenceMs = usualSilenceMs,
-): Promise<boolean> {
+export async function sendAll(sender: Sender, connection: Connection, silenceMs?: number): Promise<boolean> {
   const { target, newToken, renewable, signal, say } = connection;
   let attempts = 0;
   let refused: string | undefined;
   for (;;) {
     const { answered } = sender;
     const token = await newToken(refused);
-    const silence = setTimeout(() => {
-      if (!sender.hasResponse) say(buffered);
-    }, silenceMs);
-    const end = await sender.session({ ...target, token }, signal).finally(() => clearTimeout(silence));
+    const end = await sender.session({ ...target, token }, signal, silenceMs);
     if (end.kind === 'complete') return true;
     if (signal.aborted) return false;
     refused = end.kind === 'ended' && end.status === 401 ? token : undefined;

@@ -3,6 +3,7 @@ import { readReason } from '../../src/lib/describe-problem.ts';
 import { toRevision } from '../../src/lib/entity-tag.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import type { components } from '../../src/routes/generated/types.ts';
+import { chooseLines, maxRequestLines, smallRequestBytes, usualRequestBytes } from './next-request.ts';
 
 /** The answer to one line: from the API, or from the command if the line is not sent. */
 export interface Answer {
@@ -44,22 +45,20 @@ export type SessionEnd =
   | { readonly kind: 'ended'; readonly status: number; readonly detail: string }
   | { readonly kind: 'broken'; readonly detail: string };
 
-/** What the request and the response of one session share. */
-interface Session {
-  /** The number that each line has in the request, which counts blank lines, too. */
-  readonly numbers: WeakMap<ImportLine, number>;
-  /** Set by the first answer that asks for its line again. The request then ends. */
-  end?: SessionEnd;
-}
-
 /** The first result with one of these asks for its line and all later ones again, whatever their results. */
 export const resendStatuses: readonly number[] = [401, 408, 503];
 
 /** Far longer than the API accepts. Longer lines are neither kept in memory nor sent. */
 export const maxLineBytes = 8 * 1_048_576;
-/** Maximum number of lines that are read but not answered; more than the API processes at the same time. */
-const maxPending = 1_000;
+/** Maximum number of lines that are read but not answered; those of this request and the next. */
+const maxPending = 2 * maxRequestLines;
 const maxPendingBytes = 4 * 1_048_576;
+/** How long a line waits for others to share its request. */
+const gatherMs = 100;
+/** Four times as long as the API allows a write by default. */
+const usualSilenceMs = 20_000;
+const stalled =
+  'no result for too long, so a proxy may be holding the request back; the next ones will be smaller';
 
 const tooLong: Answer = {
   status: 413,
@@ -70,8 +69,15 @@ const tooLong: Answer = {
 };
 
 /**
- * Sends lines in sessions of one request each, and reports every answer in order. It keeps the unanswered lines, so
- * that the next session can send them again if one breaks.
+ * Sends lines, and reports every answer in order. It keeps the unanswered lines, so that the next session can send them
+ * again if one breaks.
+ *
+ * A session has two loops. One reads lines while there is room for them. The other sends them in requests of a bounded
+ * size, one request at a time, until all are answered or a request fails.
+ *
+ * One long request would stall behind nginx, which stops sending a request once the response has begun and its socket
+ * is full. So each request asks the API to read all of it before it responds. Up to 1.2.0, the API ignores that. If a
+ * request then stalls, the later ones are too small to fill a socket.
  *
  * The API writes many lines at a time, so lines after one that the store could not take may still succeed. Their answers
  * do not count: they are sent again after that line, which keeps the writes of one plan in their order.
@@ -86,6 +92,8 @@ export class Sender {
   token: string | undefined;
   /** Whether any part of a response has arrived in the current session. */
   hasResponse = false;
+  #pendingBytes = 0;
+  #requestBytes = usualRequestBytes;
   #sourceEnded = false;
   #reading: Promise<void> | undefined;
   #changed = Promise.withResolvers<void>();
@@ -98,36 +106,33 @@ export class Sender {
     this.#onAnswer = onAnswer;
   }
 
-  /** Throws if the source cannot be read, or an answer not be recorded. */
-  async session(
-    { url, token, existing, isStrict, change }: Target,
-    signal: AbortSignal,
-  ): Promise<SessionEnd> {
+  /**
+   * Throws if the source cannot be read, or an answer not be recorded.
+   *
+   * @param silenceMs time without an answer after which a request counts as stalled
+   */
+  async session(target: Target, signal: AbortSignal, silenceMs = usualSilenceMs): Promise<SessionEnd> {
     this.hasResponse = false;
     const ended = new AbortController();
-    const session: Session = { numbers: new WeakMap() };
+    const running = AbortSignal.any([signal, ended.signal]);
+    running.addEventListener('abort', () => this.#report());
+    this.#readLines(running).catch((error: unknown) => {
+      this.#failure = { error };
+      ended.abort();
+    });
     try {
-      const response = await fetch(`${url}/v1/imports?existing=${existing}&hasToken=true`, {
-        method: 'POST',
-        headers: {
-          authorization: `Bearer ${token}`,
-          'content-type': 'application/x-ndjson',
-          ...(isStrict && { prefer: 'handling=strict' }),
-          ...change,
-        },
-        body: this.#body(ended, session),
-        signal: AbortSignal.any([signal, ended.signal]),
-      });
-      if (response.status !== 200) {
-        return { kind: 'ended', status: response.status, detail: await readReason(response) };
+      for (;;) {
+        const lines = await this.#gather(running);
+        // Even with nothing to write, one request shows whether the API accepts the import.
+        if (lines.length === 0 && this.hasResponse) return { kind: 'complete' };
+        const end = await this.#send(lines, target, running, silenceMs);
+        if (end.kind !== 'complete' || lines.length === 0) return end;
       }
-      return await this.#readAnswers(response, session);
     } catch (error) {
       if (this.#failure !== undefined) throw this.#failure.error;
       return { kind: 'broken', detail: toReason(error) };
     } finally {
       ended.abort();
-      this.#report();
     }
   }
 
@@ -136,41 +141,68 @@ export class Sender {
     if (Number(token ?? 0) > Number(this.token ?? 0)) this.token = token;
   }
 
-  async #readAnswers(response: Response, session: Session): Promise<SessionEnd> {
-    const decoder = new TextDecoder();
-    let rest = '';
-    for await (const chunk of response.body ?? []) {
-      this.hasResponse = true;
-      const texts = (rest + decoder.decode(chunk, { stream: true })).split('\n');
-      rest = texts.pop() ?? '';
-      for (const text of texts) {
-        // Skip heartbeats.
-        if (text === '') continue;
-        // `ImportLine` in the contract, and at the end `ImportToken`.
-        const answer = JSON.parse(text) as Answer | { readonly token: string };
-        if ('token' in answer) this.keepToken(answer.token);
-        else if (session.end === undefined) this.#take(answer, session);
-      }
-    }
-    if (session.end !== undefined) return session.end;
-    this.#completeUnsent();
-    if (this.#sourceEnded && this.#pending.length === 0) return { kind: 'complete' };
-    return { kind: 'broken', detail: 'the response ended before all lines were answered' };
+  /** Waits for the lines of the next request. There are none once the source has ended and all are answered. */
+  async #gather(signal: AbortSignal): Promise<Uint8Array[]> {
+    await this.#until(() => this.#sourceEnded || this.#pending[0]?.bytes !== undefined, signal);
+    let isDue = false;
+    const timer = setTimeout(() => {
+      isDue = true;
+      this.#report();
+    }, gatherMs);
+    const isFull = () => this.#pending.length >= maxRequestLines || this.#pendingBytes >= this.#requestBytes;
+    await this.#until(() => isDue || this.#sourceEnded || isFull(), signal);
+    clearTimeout(timer);
+    signal.throwIfAborted();
+    return chooseLines(this.#pending, this.#requestBytes);
   }
 
-  /** Completes the first pending line with its answer, or ends the session at this line. */
-  #take(answer: Answer, session: Session): void {
-    const { line, status, problem } = answer;
-    if (resendStatuses.includes(status)) {
-      session.end = { kind: 'ended', status, detail: problem?.detail ?? '' };
-      this.#report();
-      return;
+  /** Sends one request. It is complete if all of its lines are answered. */
+  async #send(
+    lines: readonly Uint8Array[],
+    target: Target,
+    signal: AbortSignal,
+    silenceMs: number,
+  ): Promise<SessionEnd> {
+    const stall = new AbortController();
+    let canStall = this.#requestBytes > smallRequestBytes;
+    const silence = setTimeout(() => {
+      if (!canStall) return;
+      this.#requestBytes = smallRequestBytes;
+      stall.abort(new Error(stalled));
+    }, silenceMs);
+    try {
+      const response = await post(lines, target, AbortSignal.any([signal, stall.signal]));
+      if (response.status !== 200)
+        return { kind: 'ended', status: response.status, detail: await readReason(response) };
+      this.hasResponse = true;
+      if (response.headers.get('preference-applied')?.includes('read-ahead')) canStall = false;
+      return await this.#readAnswers(response, lines.length, () => silence.refresh());
+    } finally {
+      clearTimeout(silence);
     }
-    this.#completeUnsent();
-    const due = this.#pending[0] && session.numbers.get(this.#pending[0]);
-    if (due === undefined || (line ?? due) !== due)
-      throw new Error('the results do not match the lines that were sent');
-    this.#complete(answer);
+  }
+
+  /** Completes the pending lines with their answers, up to the first answer that asks for its line again. */
+  async #readAnswers(response: Response, sentCount: number, onProgress: () => void): Promise<SessionEnd> {
+    let end: SessionEnd | undefined;
+    let due = 1;
+    for await (const result of readResults(response)) {
+      onProgress();
+      if ('token' in result) {
+        this.keepToken(result.token);
+      } else if (resendStatuses.includes(result.status)) {
+        end ??= { kind: 'ended', status: result.status, detail: result.problem?.detail ?? '' };
+      } else if (end === undefined) {
+        if (due > sentCount || (result.line ?? due) !== due)
+          throw new Error('the results do not match the lines that were sent');
+        due += 1;
+        this.#complete(result);
+        this.#completeUnsent();
+      }
+    }
+    if (end !== undefined) return end;
+    if (due > sentCount) return { kind: 'complete' };
+    return { kind: 'broken', detail: 'the response ended before all lines were answered' };
   }
 
   /** Completes the leading lines that are not sent. */
@@ -185,6 +217,7 @@ export class Sender {
   #complete(answer: Answer): void {
     const line = this.#pending.shift();
     if (line === undefined) throw new Error('more lines were answered than sent');
+    this.#pendingBytes -= line.bytes?.length ?? 0;
     this.answered += 1;
     try {
       this.#onAnswer(line, answer);
@@ -195,52 +228,35 @@ export class Sender {
     this.#report();
   }
 
-  /** Streams the pending lines, then new ones from the source. Waits while too many are pending. */
-  #body(ended: AbortController, session: Session): ReadableStream<Uint8Array<ArrayBuffer>> {
-    // A resumed import numbers the plans before its position with zero and below.
-    let sentUpTo = Number.NEGATIVE_INFINITY;
-    let sent = 0;
-    return new ReadableStream(
-      {
-        pull: async (controller) => {
-          try {
-            while (!ended.signal.aborted) {
-              if (session.end !== undefined) return ifOpen(() => controller.close());
-              const next = this.#pending.find(({ number }) => number > sentUpTo);
-              if (next !== undefined) {
-                sentUpTo = next.number;
-                session.numbers.set(next, ++sent);
-                this.#completeUnsent();
-                // The API skips a blank line, but sees that the import has not stalled.
-                return ifOpen(() => controller.enqueue(endLine(next.bytes ?? new Uint8Array())));
-              }
-              if (this.#sourceEnded) return ifOpen(() => controller.close());
-              if (this.#hasRoom()) await this.#read();
-              else await this.#changed.promise;
-            }
-          } catch (error) {
-            this.#failure = { error };
-            ended.abort();
-          }
-        },
-      },
-      { highWaterMark: 0 },
-    );
-  }
-
-  #hasRoom(): boolean {
-    const bytes = this.#pending.reduce((sum, line) => sum + (line.bytes?.length ?? 0), 0);
-    return this.#pending.length < maxPending && bytes < maxPendingBytes;
+  /** Reads the source until it or the session ends. Waits while too many lines are pending. */
+  async #readLines(signal: AbortSignal): Promise<void> {
+    const hasRoom = () => this.#pending.length < maxPending && this.#pendingBytes < maxPendingBytes;
+    while (!signal.aborted) {
+      this.#completeUnsent();
+      this.#report();
+      if (this.#sourceEnded) return;
+      if (hasRoom()) await this.#read();
+      else await this.#until(hasRoom, signal);
+    }
   }
 
   /** Reads one line. If an earlier session is still reading, waits for its line. */
   #read(): Promise<void> {
     this.#reading ??= this.#lines.next().then(({ done, value }) => {
       this.#reading = undefined;
-      if (done) this.#sourceEnded = true;
-      else this.#pending.push(value);
+      if (done) {
+        this.#sourceEnded = true;
+      } else {
+        this.#pending.push(value);
+        this.#pendingBytes += value.bytes?.length ?? 0;
+      }
     });
     return this.#reading;
+  }
+
+  /** Resolves when the condition holds, or the session has ended. */
+  async #until(condition: () => boolean, signal: AbortSignal): Promise<void> {
+    while (!signal.aborted && !condition()) await this.#changed.promise;
   }
 
   #report(): void {
@@ -251,11 +267,29 @@ export class Sender {
 
 export const endLine = (bytes: Uint8Array) => Buffer.concat([bytes, Buffer.from('\n')]);
 
-/** Takes a step of a request body, unless a lost connection has closed it: `fetch` reports that. */
-function ifOpen(step: () => void): void {
-  try {
-    step();
-  } catch (error) {
-    if (!(error instanceof TypeError)) throw error;
+function post(lines: readonly Uint8Array[], target: Target, signal: AbortSignal): Promise<Response> {
+  const { url, token, existing, isStrict, change } = target;
+  return fetch(`${url}/v1/imports?existing=${existing}&hasToken=true`, {
+    method: 'POST',
+    headers: {
+      authorization: `Bearer ${token}`,
+      'content-type': 'application/x-ndjson',
+      prefer: isStrict ? 'handling=strict, read-ahead' : 'read-ahead',
+      ...change,
+    },
+    // The API requires a body, and skips a blank line.
+    body: lines.length === 0 ? '\n' : Buffer.concat(lines.map(endLine)),
+    signal,
+  });
+}
+
+/** Yields each `ImportLine` of the contract, and at the end its `ImportToken`. Skips heartbeats, which are blank. */
+async function* readResults(response: Response): AsyncGenerator<Answer | { readonly token: string }> {
+  const decoder = new TextDecoder();
+  let rest = '';
+  for await (const chunk of response.body ?? []) {
+    const texts = (rest + decoder.decode(chunk, { stream: true })).split('\n');
+    rest = texts.pop() ?? '';
+    for (const text of texts) if (text !== '') yield JSON.parse(text);
   }
 }

@@ -55,11 +55,24 @@ export async function startSite(upstream: string): Promise<string> {
     .replace(/(?<=ssl_certificate )\S+(?=;)/, certificate)
     .replace(/(?<=ssl_certificate_key )\S+(?=;)/, key)
     .replace('/opt/planbase/current/compose/proxy/planbase.conf', included);
+  return run(folder, toConfiguration(folder, text), `https://127.0.0.1:${port}`);
+}
+
+/** Starts nginx like `startNginx`, but with its own defaults, such as bodies of at most 1 MiB, and these directives. */
+export function startPlainNginx(upstream: string, directives: string): Promise<string> {
+  const address = `127.0.0.1:${freePort()}`;
+  const folder = makeFolder();
+  const location = `proxy_pass ${upstream}; proxy_http_version 1.1; ${directives}`;
+  const site = `server { listen ${address}; access_log off; location / { ${location} } }`;
+  return run(folder, toConfiguration(folder, site), `http://${address}`);
+}
+
+/** Returns a whole configuration with this site, which keeps its files in the folder. */
+function toConfiguration(folder: string, site: string): string {
   const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
     (name) => `${name}_temp_path ${folder}/nginx-${name};`,
   );
-  const main = `pid ${folder}/pid;\nevents {}\nhttp {\n${paths.join('\n')}\n${text}}\n`;
-  return run(folder, main, `https://127.0.0.1:${port}`);
+  return `pid ${folder}/pid;\nevents {}\nhttp {\n${paths.join('\n')}\n${site}}\n`;
 }
 
 /** Runs nginx with this configuration. Returns the URL. */
