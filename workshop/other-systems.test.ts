@@ -2,7 +2,10 @@
 import { expect, test } from 'bun:test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseEnv } from 'node:util';
 import { parse } from 'yaml';
+import { toCollectorVariables } from '../src/config/collector.ts';
+import { settings } from '../src/config/settings.ts';
 import { findKnownFaults } from '../src/maintenance/doctor/check-elasticsearch.ts';
 
 const read = (path: string) => readFileSync(join(import.meta.dir, '..', path), 'utf8');
@@ -11,6 +14,41 @@ test("Compose and the chart's example pin the same Elasticsearch, which doctor a
   const [, version] = /^ELASTIC_VERSION=(.+)/m.exec(read('compose/.env'));
   expect(findKnownFaults(version)).toEqual([]);
   expect(read('charts/planbase/examples/engines.yaml')).toContain(`version: ${version}\n`);
+});
+
+const readServices = (path: string) => parse(read(path), { merge: true }).services;
+
+test('compose.yaml has the same versions, memory for Elasticsearch, and tuning as compose/', () => {
+  const installed = parseEnv(read('compose/.env'));
+  const { ELASTIC_VERSION, ES_MEMORY, ES_HEAP } = installed;
+  expect(parseEnv(read('compose/development/es-cluster.env'))).toEqual({
+    ELASTIC_VERSION,
+    ES_MEMORY,
+    ES_HEAP,
+  });
+  const { api, redis, rabbitmq, proxy } = readServices('compose.yaml');
+  expect(redis.image).toBe(`redis:${installed.REDIS_VERSION}`);
+  expect(rabbitmq.image).toBe(`rabbitmq:${installed.RABBITMQ_VERSION}-management`);
+  expect(proxy.image).toBe(`nginx:${installed.NGINX_VERSION}`);
+  expect(read('Dockerfile')).toContain(`ARG BUN_VERSION=${installed.BUN_VERSION}\n`);
+  expect(proxy.sysctls).toEqual(readServices('compose/compose.yml').proxy.sysctls);
+  expect(api.environment).toMatchObject(toCollectorVariables('api'));
+});
+
+test("the proxy's sockets hold 4 MB of an import, and an organization's paused exports fit into its memory", () => {
+  const { api, proxy } = readServices('compose/compose.yml');
+  const [, firstSend, maxSend] = proxy.sysctls['net.ipv4.tcp_wmem'].split(' ').map(Number);
+  const [, , maxReceive] = proxy.sysctls['net.ipv4.tcp_rmem'].split(' ').map(Number);
+  // Linux counts its own bookkeeping toward a buffer, which can take half of it.
+  expect(firstSend / 2).toBeGreaterThan(4e6);
+  const exports = api.deploy.replicas * Number(settings.exportsPerOrg.fallback);
+  expect(exports * (maxSend + maxReceive)).toBeLessThan(Number.parseInt(proxy.mem_limit, 10) * 2 ** 20);
+});
+
+test("RabbitMQ's other nodes don't wait for the health of the first, which needs them after a stop", () => {
+  const { rabbitmq2, rabbitmq3 } = readServices('compose/rabbitmq-cluster.yml');
+  for (const node of [rabbitmq2, rabbitmq3])
+    expect(node.depends_on.rabbitmq.condition).toBe('service_started');
 });
 
 test('with --engines compose, a large disk is not full while gigabytes are free', () => {

@@ -75,7 +75,41 @@ jobs:
           docker compose ps --all
           docker compose logs --no-color --timestamps --tail 200
 
-  # Publishing waits for neither this job nor the next.
+  # compose.yaml in the root, with the official images. Publishing waits for neither this job nor the next two.
+  compose-development:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      # This fails unless verify passes.
+      - run: docker compose up -d --wait
+        timeout-minutes: 20
+      - name: Send the eight queries to Elasticsearch
+        run: |
+          jq --compact-output '.[].body' test/fixtures/seed-queries.json | while read -r query; do
+            curl --silent --show-error --fail --json "$query" http://127.0.0.1:9200/_search |
+              jq --exit-status '.hits.total.value > 0'
+          done
+      - name: Read Kibana's data view without a password
+        run: |
+          curl --silent --show-error --fail http://127.0.0.1:5601/api/data_views/data_view/plans |
+            jq --exit-status '.data_view.fields.copay'
+      - name: Start again with the data
+        run: |
+          docker compose down
+          docker compose up -d --wait
+          docker compose logs setup | grep 'was already there'
+        timeout-minutes: 10
+      - name: Print the logs
+        if: failure()
+        run: |
+          docker compose ps --all
+          docker compose logs --no-color --timestamps --tail 200
+
   quote:
     strategy:
       fail-fast: false

@@ -1,14 +1,25 @@
 import { afterAll, beforeAll, expect, test } from 'bun:test';
-import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { toCollectorVariables } from '../../src/config/collector.ts';
 import { settings } from '../../src/config/settings.ts';
+import queries from '../fixtures/seed-queries.json' with { type: 'json' };
+import { planNumber } from '../support/plans.ts';
 import { until } from '../support/until.ts';
 import { readExamples, toPattern } from '../tutorial/examples.ts';
+import {
+  composeRoot,
+  countSampleHits,
+  describeInstallation,
+  request,
+  rootUrls,
+  whileAttached,
+} from './development.ts';
 import { type Engine, startEngine } from './engine.ts';
+import { silenceNameServer } from './name-server.ts';
 import { signIn } from './sign-in.ts';
-import { buildImages, compose, composeFiles, placeProject, variables } from './stack.ts';
+import { buildImages, compose, composeFiles, placeClone, placeProject, variables } from './stack.ts';
 
 /*
  * Runs the compose files and the project's images on a separate Docker Engine. stack.ts has the differences from a
@@ -162,7 +173,8 @@ test("a health check that comes before RabbitMQ's start leaves a cookie that it 
   );
 });
 
-test('a Redis with data gets replicas, and all restart after a failover', async () => {
+test("a Redis with data gets replicas, fails over without the host's DNS, and starts again after a stop", async () => {
+  await using _nameServer = await silenceNameServer(engine);
   const replicated = (...args: string[]) =>
     composeFiles(engine, ['es-cluster.yml', 'compose.yml', 'redis-replicas.yml'], args);
   const ask = (service: string, command: string) =>
@@ -175,23 +187,50 @@ test('a Redis with data gets replicas, and all restart after a failover', async 
       `REDISCLI_AUTH=$(cat /run/secrets/redis_password) redis-cli ${command}`,
     );
   const servers = ['redis', 'redis2', 'redis3'];
+  const sentinels = ['sentinel1', 'sentinel2', 'sentinel3'];
   try {
     await compose(engine, 'up', '--detach', '--wait', 'redis');
     await ask('redis', 'set kept yes');
-    await replicated('up', '--detach', '--wait', 'sentinel1', 'sentinel2', 'sentinel3');
-    await until(
-      'a failover begins',
-      60_000,
-      async () => (await ask('sentinel1', '-p 26379 sentinel failover planbase')) === 'OK\n',
+    await replicated('up', '--detach', '--wait', ...sentinels);
+    for (const server of servers)
+      await until(`${server} has the data`, 60_000, async () => (await ask(server, 'get kept')) === 'yes\n');
+    for (const sentinel of sentinels)
+      await until(`${sentinel} knows the others`, 60_000, async () =>
+        (await ask(sentinel, '-p 26379 sentinel ckquorum planbase')).startsWith('OK 3'),
+      );
+    await replicated('stop', 'redis');
+    await until('a replica is the primary', 90_000, async () =>
+      /^redis[23]$/m.test(await ask('sentinel1', '-p 26379 sentinel get-master-addr-by-name planbase')),
     );
+    await replicated('start', 'redis');
     await until('the primary is a replica', 120_000, async () =>
       (await ask('redis', 'role')).startsWith('slave'),
     );
-    await replicated('restart', ...servers);
+    await replicated('stop');
+    await replicated('up', '--detach', '--wait', ...sentinels);
     for (const server of servers)
       await until(`${server} has the data`, 60_000, async () => (await ask(server, 'get kept')) === 'yes\n');
   } finally {
     await replicated('down', '--volumes', '--timeout', '0');
+  }
+});
+
+test('three RabbitMQ nodes form their cluster again after down', async () => {
+  const clustered = (...args: string[]) =>
+    composeFiles(engine, ['es-cluster.yml', 'compose.yml', 'rabbitmq-cluster.yml'], args);
+  const nodes = ['rabbitmq', 'rabbitmq2', 'rabbitmq3'];
+  const startCluster = async () => {
+    await clustered('up', '--detach', '--wait', ...nodes);
+    const status = ['gosu', 'rabbitmq', 'rabbitmqctl', 'cluster_status', '--formatter=json'];
+    return JSON.parse(await clustered('exec', '--no-TTY', 'rabbitmq', ...status)).running_nodes.sort();
+  };
+  const members = nodes.map((node) => `rabbit@${node}`);
+  try {
+    expect(await startCluster()).toEqual(members);
+    await clustered('down');
+    expect(await startCluster()).toEqual(members);
+  } finally {
+    await clustered('down', '--volumes', '--timeout', '0');
   }
 });
 
@@ -431,4 +470,88 @@ test('a backup is restored after the loss of all volumes', async () => {
   await compose(engine, 'up', '--detach', '--wait', 'redis', 'es01', 'es02', 'es03');
   expect(await run('restore', '/backup')).toContain('The store is restored');
   await expectPlan(job);
+});
+
+const cleanClone = '/clean/planbase';
+const sampleHits = queries.map(({ hits }) => hits);
+let stoppedInstallation: string;
+
+test("the root file reads nothing of an installation's .env and secrets, and publishes only on 127.0.0.1", async () => {
+  const edits = [
+    'NAME_PREFIX=edited',
+    'ES_HEAP=edited',
+    'AUTH_ISSUER=https://edited.example',
+    'PUBLIC_ORG=edited',
+  ];
+  appendFileSync(join(engine.root, 'planbase/compose/.env'), `${edits.join('\n')}\n`);
+  const config = ['docker', 'compose', '--profile', '*', 'config', '--format', 'json'];
+  const text = await engine.run(['env', '--chdir', '/planbase', ...config]);
+  expect(text).not.toMatch(/edited|secrets/);
+  const published = Object.values(JSON.parse(text).services).flatMap(({ ports = [] }) => ports);
+  expect(published.map((port) => `${port.host_ip}:${port.published}`).sort()).toEqual(
+    [15672, 5601, 8080, 9000, 9200].map((port) => `127.0.0.1:${port}`),
+  );
+});
+
+test('the root file starts everything in a clean clone, and Elasticsearch answers the eight queries', async () => {
+  await compose(engine, 'stop', '--timeout', '2');
+  await compose(engine, 'create');
+  stoppedInstallation = await describeInstallation(engine);
+  await placeClone(engine, cleanClone);
+
+  await whileAttached(engine, cleanClone, async (output) => {
+    expect(output).toContain('plan 12xvxc345ssdsds-508 was written');
+    expect(output).toContain('find it with eight queries: ok');
+    for (const url of Object.values(rootUrls)) expect(output).toContain(url);
+    expect(await countSampleHits(engine, queries)).toEqual(sampleHits);
+    expect(await signIn(engine, rootUrls.api)).toBe('200');
+    expect(
+      await request(engine, `${rootUrls.rabbitmq}/api/whoami`, '--user', 'planbase:development'),
+    ).toMatchObject({ name: 'planbase' });
+    // The stand-in ignores these settings, but Elasticsearch would look for their files.
+    expect(await engine.run(['docker', 'exec', 'planbase-dev-es02-1', 'printenv'])).not.toMatch(
+      /ssl\.(key|certificate)/,
+    );
+    await until('Kibana has a data view of the plans', 60_000, async () => {
+      const { data_view } = await request(engine, `${rootUrls.kibana}/api/data_views/data_view/plans`);
+      return (await request(engine, `${rootUrls.elasticsearch}/${data_view.title}/_count`)).count > 0;
+    });
+    const token = (await composeRoot(engine, cleanClone, ['run', '--rm', 'cli', 'token'])).trim();
+    await request(
+      engine,
+      `${rootUrls.api}/v1/plans`,
+      '--oauth2-bearer',
+      token,
+      '--json',
+      JSON.stringify(planNumber('own')),
+    );
+  });
+}, 600_000);
+
+test('the root file has its data after down, and works although Kibana cannot start', async () => {
+  const run = (...args: string[]) => composeRoot(engine, cleanClone, args);
+  await run('down', '--timeout', '2');
+  const takenPort = { PLANBASE_KIBANA_PORT: new URL(rootUrls.api).port };
+  await expect(composeRoot(engine, cleanClone, ['up', '--detach'], takenPort)).rejects.toThrow(
+    'port is already allocated',
+  );
+  expect(await run('logs', 'setup')).toMatch(/has plans of your own.*Planbase works/s);
+  expect(await countSampleHits(engine, queries)).toEqual(sampleHits);
+  // As in the workflow. It fails unless setup succeeds and Kibana has its data view.
+  await run('up', '--detach', '--wait');
+}, 600_000);
+
+test("the root file leaves an installation's containers, volumes, and images alone, even in its checkout", async () => {
+  await composeRoot(engine, '/planbase', [
+    '--profile',
+    'cli',
+    'down',
+    '--volumes',
+    '--remove-orphans',
+    '--timeout',
+    '2',
+  ]);
+  expect(await engine.run(['docker', 'volume', 'ls', '--quiet'])).not.toContain('planbase-dev_');
+  expect(stoppedInstallation).toMatch(/planbase-redis-1.*planbase_redis.*planbase:latest/s);
+  expect(await describeInstallation(engine)).toBe(stoppedInstallation);
 });

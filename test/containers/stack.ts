@@ -26,6 +26,7 @@ const replacementImages: Readonly<Record<string, string>> = {
   nginx: `nginx:${variables['NGINX_VERSION']}`,
   prometheus: `prom/prometheus:${variables['PROMETHEUS_VERSION']}`,
   jaeger: `jaegertracing/jaeger:${variables['JAEGER_VERSION']}`,
+  kibana: `docker.elastic.co/kibana/kibana:${variables['ELASTIC_VERSION']}`,
   elasticsearch: `docker.elastic.co/elasticsearch/elasticsearch:${variables['ELASTIC_VERSION']}`,
 };
 

@@ -41,7 +41,13 @@ COPY jaeger.ts /jaeger.ts
 USER 10001
 ENTRYPOINT ["bun", "/jaeger.ts"]
 
+FROM bun AS kibana
+COPY tini.sh /bin/tini
+COPY kibana.ts /usr/local/bin/kibana-docker
+USER 1000
+
 FROM planbase-test/base AS elasticsearch
+COPY tini.sh /bin/tini
 COPY elasticsearch /usr/share/elasticsearch
 COPY elasticsearch.sh /usr/local/bin/docker-entrypoint.sh
 RUN useradd --uid 1000 --gid 0 elasticsearch && mkdir -p /usr/share/elasticsearch/data \

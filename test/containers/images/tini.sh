@@ -1,0 +1,3 @@
+#!/bin/bash
+# tini -- COMMAND…
+exec "${@:2}"
