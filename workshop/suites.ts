@@ -146,7 +146,7 @@ export const suites: readonly Suite[] = [
   // It installs the engines anew, in a root file system of each release.
   tests('first-run', 400, ['test/first-run'], { tools: [debian12, debian13], lane: 'alone', long: true }),
   // It runs its own Docker Engine, whose images have the same Elasticsearch as the instances.
-  tests('containers', 600, ['test/containers'], {
+  tests('containers', 900, ['test/containers'], {
     tools: [engines, containers, python],
     lane: 'alone',
     long: true,

@@ -571,7 +571,8 @@ test('an interrupted import continues, but starts again for another organisation
   await run(`${table}R,2026,PPO,A,2026-01-01,0,X-ray,yes,$30\n`, '--replace', '--overwrite');
   maxLines = Number.POSITIVE_INFINITY;
   const { output } = await run(undefined, '--replace', '--overwrite');
-  expect(output).toContain('Resuming after line 1.');
+  // The first plan was unchanged, so the one line that was written was the second.
+  expect(output).toContain('Resuming after line 2.');
   expect(listIds()).toContain('example.com:R:2026');
 });
 

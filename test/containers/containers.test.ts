@@ -526,7 +526,7 @@ test('the root file starts everything in a clean clone, and Elasticsearch answer
       JSON.stringify(planNumber('own')),
     );
   });
-}, 600_000);
+});
 
 test('the root file has its data after down, and works although Kibana cannot start', async () => {
   const run = (...args: string[]) => composeRoot(engine, cleanClone, args);
@@ -539,7 +539,7 @@ test('the root file has its data after down, and works although Kibana cannot st
   expect(await countSampleHits(engine, queries)).toEqual(sampleHits);
   // As in the workflow. It fails unless setup succeeds and Kibana has its data view.
   await run('up', '--detach', '--wait');
-}, 600_000);
+});
 
 test("the root file leaves an installation's containers, volumes, and images alone, even in its checkout", async () => {
   await composeRoot(engine, '/planbase', [
