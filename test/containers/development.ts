@@ -43,7 +43,7 @@ export async function whileAttached(
 ): Promise<void> {
   const read = (name: string) => readFileSync(join(engine.root, 'tmp', name), 'utf8');
   writeFileSync(join(engine.root, 'tmp/attached'), '');
-  const script = `cd ${clone}; echo $$ > /tmp/pid; exec setsid docker compose up > /tmp/attached 2>&1`;
+  const script = `cd ${clone}; echo $$ > /tmp/pid; exec docker compose up > /tmp/attached 2>&1`;
   let hasEnded = false;
   // After Ctrl-C, the exit code depends on the version of Compose.
   const up = Promise.allSettled([engine.run(['sh', '-c', script], { env: rootVariables })]).then(() => {
@@ -58,7 +58,7 @@ export async function whileAttached(
   try {
     await work(read('attached'));
   } finally {
-    await engine.run(['kill', '-INT', '--', `-${read('pid').trim()}`]);
+    await engine.run(['kill', '-INT', read('pid').trim()]);
     await up;
   }
 }

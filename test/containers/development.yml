@@ -8,6 +8,8 @@ x-settings: &settings
   discovery.seed_hosts: 127.0.0.1:9300,127.0.0.1:9301,127.0.0.1:9302
   http.host: 0.0.0.0
   transport.host: 127.0.0.1
+  # Three nodes start much sooner on a few cores this way.
+  ES_JAVA_OPTS: -Xms384m -Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1
 
 services:
   es01:
