@@ -27,6 +27,8 @@ export function findBase(
     : findExportedBase(stated, newest, revisions, rules);
 }
 
+const historyUnavailable: Note = { text: 'its history is not available yet. Try again later' };
+
 const toChangedBy = (editor = 'someone else'): Note => ({
   text: `${editor} has changed it`,
   remedy: 'overwrite',
@@ -41,7 +43,7 @@ async function findImportedBase(
   const since: Note = { text: 'it was edited', remedy: 'overwrite' };
   if (rules.overwrites) return { plan: newest.plan, since };
   const imported = await readImportedPlan(newest, revisions, rules.subject);
-  if (imported === undefined) return { text: 'its history is not available yet. Try again later' };
+  if (imported === undefined) return historyUnavailable;
   const { plan, editor, gap } = imported;
   if (gap !== undefined) return { text: gap, remedy: 'overwrite' };
   return plan === undefined ? toChangedBy(editor) : { plan, since, isClean: true };
@@ -61,6 +63,7 @@ async function findExportedBase(
   const current = { plan: newest.plan, since };
   if (revision === newest.revision) return current;
   const editor = overwrites ? subject : await revisions.findEditor(newest);
+  if (editor === undefined && !overwrites && revisions.isHistoryBehind) return historyUnavailable;
   if (editor !== subject) return toChangedBy(editor);
   // Exported tables have revisions, but exported JSON may lack them.
   if (revision === undefined)

@@ -207,6 +207,17 @@ test("a table does not undo a colleague's edit that a correction has kept", asyn
   expect((await store.import({ 'table.csv': table })).said).toEqual(['kept, because ann has changed it']);
 });
 
+test('a table that needs the history says that it is unavailable, and blames nobody', async () => {
+  const store = await open([one]);
+  store.edit(first, raiseDeductible);
+  await store.import(writeMarket([{ ...one, rate: 420 }]));
+  store.isHistoryBehind = true;
+  const table = `plan,planYear,deductible,benefit\n${first},2027,900,Specialist Visit`;
+  expect((await store.import({ 'table.csv': table })).said).toEqual([
+    'kept, because its history is not available yet. Try again later',
+  ]);
+});
+
 test('an edited plan is withdrawn only on request, and does not stop other corrections', async () => {
   const store = await open();
   store.edit('22222TX0010003-01', raiseDeductible, { actor: 'ann' });

@@ -66,6 +66,11 @@ export class Revisions {
     this.#read = read;
   }
 
+  /** Whether a list of revisions was unavailable. All later lists are then empty. */
+  get isHistoryBehind(): boolean {
+    return this.#isHistoryBehind;
+  }
+
   /** Returns the plan at a revision, by default the newest; undefined if there is none. */
   async readPlan(objectId: string, revision?: number): Promise<Plan | undefined> {
     if (revision === undefined) return (await this.#read(toPlanPath(objectId))) as Plan | undefined;
