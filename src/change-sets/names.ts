@@ -1,8 +1,9 @@
 /** The IDs and names of change sets. */
 import { toHeaderText } from '../../packages/planbase-client/change.ts';
 import { newId } from '../../packages/planbase-client/retries.ts';
+import { isUndo } from '../writes/undo-id.ts';
 
-export { newId };
+export { isUndo, newId };
 
 /** Returns the headers that put a write into a change set. */
 export function toChangeHeaders(changeSet: string, name: string): Record<string, string> {
@@ -24,5 +25,3 @@ export const newUndoId = (change: string): string => `undo-${newId().slice(0, 8)
 
 export const isUndoOf = (changeSet: string, change: string): boolean =>
   /^undo-\w{8}\.(.+)/.exec(changeSet)?.[1] === toTarget(change);
-
-export const isUndo = (changeSet: string): boolean => /^undo-\w{8}\./.test(changeSet);

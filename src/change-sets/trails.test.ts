@@ -26,3 +26,13 @@ test.each<[string, Written[], Written[]]>([
       : Response.json({ items: [...later, undo, change] });
   expect((await readTrails(send, [change]))[0]?.undos).toEqual(undos);
 });
+
+test('an undo stands after a change that was lost while the clock was ahead, and then recovered', async () => {
+  const ahead = write(900, 1, 'wrong');
+  const [copy, undone, edit] = [{ ...ahead, revision: 2, copyOf: 900 }, undo, write(4, 3, 'later')];
+  const send = async (_: string, path: string) =>
+    path.startsWith('/v1/plans/')
+      ? Response.json({}, { headers: { etag: '"4"' } })
+      : Response.json({ items: [ahead, edit, undone, copy] });
+  expect(await readTrails(send, [ahead])).toMatchObject([{ writes: [ahead], undos: [undone], edit }]);
+});

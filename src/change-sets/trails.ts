@@ -1,7 +1,9 @@
 /** What has happened to the plans of a change since it was made. Values alone cannot tell an undo from a later edit. */
 import { groupBy } from '../lib/group-by.ts';
 import { inGroups } from '../lib/groups.ts';
-import { listRevisions, listWrites, readEach, readStored, type Send, type Written } from './history.ts';
+import type { Lineage } from '../writes/lineage.ts';
+import { listRevisions, readEach, type Send, type Written } from './history.ts';
+import { listSince, maxPlans, readLineage } from './lost.ts';
 import { isUndo, isUndoOf } from './names.ts';
 
 /** The writes of one `objectId`. Lists are newest first. */
@@ -27,9 +29,6 @@ export function listEdits(writes: readonly Written[]): Written[] {
     .sort((a, b) => b.revision - a.revision);
 }
 
-/** `maxItems` of the parameter `objectId`. */
-const maxPlans = 20;
-
 /** @param edits of one change, newest first */
 export async function readTrails(
   send: Send,
@@ -43,42 +42,46 @@ export async function readTrails(
   // With a change set, the API waits until the history has every write so far.
   await listRevisions(send, { changeSet: change, org, limit: '1' });
   const found: (Omit<Trail, 'edit'> & { readonly later: readonly Written[] })[] = [];
+  const places = new Map<number, number>();
+  const toPlace = (write: Written | undefined) =>
+    write ? (places.get(write.revision) ?? write.revision) : 0;
   for (const group of inGroups([...groupBy(edits, ({ objectId }) => objectId)], maxPlans)) {
     if (signal?.aborted) break;
-    const all = await listWrites(send, { objectId: group.map(([id]) => id), org, from: first.at });
+    const all = await listSince(
+      send,
+      group.flatMap(([, own]) => own),
+    );
     const read = await readEach(group, async ([objectId, own]) => {
       let since = all.filter((write) => write.objectId === objectId);
-      if (since.some(undoes)) since = withoutLost(since, (await readStored(send, objectId)).revision);
-      const standing = listStanding(listEdits(since));
-      const later = standing.filter(({ revision }) => revision > (own[0]?.revision ?? 0));
+      if (since.some(undoes)) {
+        const lineage = await readLineage(send, objectId, since);
+        since = since.filter(({ revision }) => lineage.kept.has(revision));
+        for (const [revision, place] of placeOriginals(since, lineage)) places.set(revision, place);
+      }
+      const standing = listStanding(listEdits(since).sort((a, b) => toPlace(b) - toPlace(a)));
+      const later = standing.filter((write) => toPlace(write) > toPlace(own[0]));
       // A change set may go on after an undo, which has then reversed its older writes.
-      const start = standing.slice(later.length).find(undoes)?.revision ?? 0;
-      const writes = own.filter(({ revision }) => revision > start);
+      const start = toPlace(standing.slice(later.length).find(undoes));
+      const writes = own.filter((write) => toPlace(write) > start);
       return { objectId, writes, undos: later.filter(undoes), later };
     });
     found.push(...read);
   }
-  const begun = found.reduce(
-    (least, { undos }) => Math.min(least, undos.at(-1)?.revision ?? least),
-    Infinity,
-  );
+  const begun = found.reduce((least, { undos }) => Math.min(least, ...undos.map(toPlace)), Infinity);
   // Undoing a later change is how a conflict is resolved, so that is no edit.
-  const isEdit = (write: Written) => write.revision > begun && !isUndo(toChangeId(write));
+  const isEdit = (write: Written) => toPlace(write) > begun && !isUndo(toChangeId(write));
   return found.map(({ later, ...trail }) => ({ ...trail, edit: later.find(isEdit) }));
 }
 
 /**
- * Leaves out the writes that the history still has after the store was restored to an earlier state.
- *
- * @param stored the plan's revision; 0 if there is no plan
+ * A write that was lost while the clock was ahead can have a higher revision than its copy, and than later writes. Yields
+ * such revisions, each with a number that sorts it just before the copy.
  */
-function withoutLost(writes: readonly Written[], stored: number): Written[] {
-  let next = stored;
-  return writes.filter(({ operation, revision, copyOf, base }) => {
-    const isKept = next === 0 ? operation === 'delete' : revision <= next;
-    if (isKept) next = copyOf ?? base ?? revision;
-    return isKept;
-  });
+function* placeOriginals(writes: readonly Written[], lineage: Lineage): Generator<[number, number]> {
+  for (const { revision: copy, copyOf } of writes) {
+    const ahead = [...lineage.listAncestors(copyOf)].filter((revision) => revision > copy);
+    for (const [distance, revision] of ahead.entries()) yield [revision, copy - distance];
+  }
 }
 
 function listStanding(writes: readonly Written[]): Written[] {

@@ -1,7 +1,17 @@
 /** Finds out which changes of a list have been undone. */
 import { groupBy } from '../lib/group-by.ts';
-import { type ChangeSet, isAsBefore, listChangeSets, listWrites, type Send } from './history.ts';
+import {
+  type ChangeSet,
+  isAsBefore,
+  listChangeSets,
+  listRevisions,
+  listWrites,
+  type Send,
+  type Written,
+} from './history.ts';
+import { withoutLost } from './lost.ts';
 import { isUndo, isUndoOf } from './names.ts';
+import { listEdits } from './trails.ts';
 
 export interface Listed {
   /** The ID of the change set, or the revision of a single write. */
@@ -58,13 +68,51 @@ export async function readUndone<Change extends Listed>(
 ): Promise<Map<string, Undone<Change>>> {
   const found = new Map<string, Undone<Change>>();
   const [from] = changes.map(({ at }) => at).sort();
-  const undos = from === undefined ? [] : (await listUndos(send, from)).map(toChange);
+  const listed = from === undefined ? [] : (await listUndos(send, from)).map(toChange);
+  const remains = new Map<string, readonly Written[]>();
+  for (const undo of listRelated(listed, changes)) {
+    const writes = await readRemains(send, undo);
+    if (writes !== undefined) remains.set(toKey(undo), writes);
+  }
+  const undos = listed
+    .map((undo) => ({ ...undo, writeCount: remains.get(toKey(undo))?.length ?? undo.writeCount }))
+    .filter(({ writeCount }) => writeCount > 0);
+  const read: ReadWrites = async (set) =>
+    remains.get(toKey(set)) ?? (await listWrites(send, { changeSet: set.id, org: set.org }));
   for (const change of [...undos, ...changes.filter(({ id }) => !isUndo(id))]) {
     const undone = findUndone(change, undos, found);
     if (undone === undefined) continue;
-    found.set(toKey(change), { ...undone, isWhole: undone.isWhole || (await covers(send, undone, change)) });
+    found.set(toKey(change), {
+      ...undone,
+      isWhole: undone.isWhole || (await covers(send, read, undone, change)),
+    });
   }
   return found;
+}
+
+type ReadWrites = (set: Listed) => Promise<readonly Written[]>;
+
+/** Returns the undos of these changes, and theirs in turn. */
+function listRelated(undos: readonly Listed[], changes: readonly Listed[]): Listed[] {
+  const related = new Set(changes);
+  for (const { id, org } of related)
+    for (const undo of undos) if (undo.org === org && isUndoOf(undo.id, id)) related.add(undo);
+  return undos.filter((undo) => related.has(undo));
+}
+
+/** Returns the writes of an undo that the store still has, or has again; undefined if it has all of them. */
+async function readRemains(send: Send, { id, org, writeCount }: Listed): Promise<Written[] | undefined> {
+  const readNewest = async (limit: string, operation?: string) =>
+    (await listRevisions(send, { changeSet: id, org, limit, operation })).items;
+  // Redis loses its newest writes. So if the last one is kept, and is no copy, none was ever lost.
+  const [last] = await withoutLost(send, await readNewest('1'));
+  if (last !== undefined && last.copyOf === undefined) return undefined;
+  if (writeCount <= maxComparedWrites)
+    return listEdits(await withoutLost(send, await listWrites(send, { changeSet: id, org })));
+  // A sample stands for a larger undo. It includes a deletion, which `recover` never repeats.
+  const sample = [...(await readNewest('20')), ...(await readNewest('1', 'delete'))];
+  const kept = await withoutLost(send, sample);
+  return kept.length === sample.length ? undefined : kept;
 }
 
 async function listUndos(send: Send, from: string): Promise<ChangeSet[]> {
@@ -83,9 +131,13 @@ async function listUndos(send: Send, from: string): Promise<ChangeSet[]> {
 const maxComparedWrites = 1_000;
 
 /** A whole undo has fewer writes than its change if that wrote a plan twice, or a plan was as before already. */
-async function covers(send: Send, { by, earlier = [] }: Undone<Listed>, change: Listed): Promise<boolean> {
+async function covers(
+  send: Send,
+  read: ReadWrites,
+  { by, earlier = [] }: Undone<Listed>,
+  change: Listed,
+): Promise<boolean> {
   if (change.writeCount > maxComparedWrites) return false;
-  const read = ({ id, org }: Listed) => listWrites(send, { changeSet: id, org });
   const left = groupBy(await read(change), ({ objectId }) => objectId);
   for (const undo of [by, ...earlier]) for (const { objectId } of await read(undo)) left.delete(objectId);
   for (const writes of left.values()) {

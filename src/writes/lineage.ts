@@ -1,0 +1,71 @@
+/**
+ * Decides which of a plan's revisions are lost: Redis once confirmed them, and then went on without them.
+ *
+ * Each revision names the one that it replaced, its `base`. So the revisions form a tree, and the store has kept those
+ * that lead to its own. A copy also keeps its original, and all that led to that.
+ *
+ * A chain of links ends at a revision that the history lacks, and at the creation of a plan that Redis had forgotten.
+ * That proves no loss, so the chain continues with the next older revision, unless the store is known to have skipped it.
+ */
+
+export interface Link {
+  readonly revision: number;
+  /** Absent if the history lacks the revision, so that only its number is known. */
+  readonly operation?: string;
+  readonly base?: number;
+  readonly copyOf?: number;
+}
+
+/** Whether the store as a whole had already lost a revision when it committed a later one, which is infinite for now. */
+export type WasSkipped = (revision: number, later: number) => boolean;
+
+export class Lineage {
+  /** The stored revision, or the deletion of a plan that Redis has forgotten. */
+  readonly current: number | undefined;
+  /** The revisions that are not lost. */
+  readonly kept: ReadonlySet<number>;
+  readonly #links = new Map<number, Link>();
+  readonly #bases = new Map<number, number | undefined>();
+
+  /**
+   * @param links of one plan, in any order
+   * @param stored the plan's revision in the store; 0 if it has none
+   */
+  constructor(links: readonly Link[], stored: number, wasSkipped: WasSkipped = () => false) {
+    const named = [stored, ...links.flatMap(({ base = 0, copyOf = 0 }) => [base, copyOf])];
+    for (const revision of named) if (revision > 0) this.#links.set(revision, { revision });
+    for (const link of links) this.#links.set(link.revision, link);
+
+    const older: Link[] = [];
+    for (const link of [...this.#links.values()].sort((a, b) => a.revision - b.revision)) {
+      this.#bases.set(link.revision, link.base || assumeBase(link, older, wasSkipped)?.revision);
+      older.push(link);
+    }
+    const deletion = older.findLast(
+      ({ operation, revision }) => operation === 'delete' && !wasSkipped(revision, Infinity),
+    );
+    this.current = stored || deletion?.revision;
+    this.kept = this.listAncestors(this.current);
+  }
+
+  /** Returns a revision and all that led to it, each after one that it led to. */
+  listAncestors(revision: number | undefined): Set<number> {
+    const ancestors = new Set<number>();
+    const waiting = [revision];
+    while (waiting.length > 0) {
+      const next = waiting.pop();
+      if (next === undefined || ancestors.has(next)) continue;
+      ancestors.add(next);
+      // The original is taken first, because a copy has its values.
+      waiting.push(this.#bases.get(next), this.#links.get(next)?.copyOf);
+    }
+    return ancestors;
+  }
+}
+
+/** @param older the plan's revisions below the link, oldest first */
+function assumeBase(link: Link, older: readonly Link[], wasSkipped: WasSkipped): Link | undefined {
+  // Up to 1.1.0, no revision has a link, not even a copy. So each one stands for the one before it.
+  const isUnlinked = link.operation !== undefined && link.base === undefined;
+  return older.findLast(({ revision }) => isUnlinked || !wasSkipped(revision, link.revision));
+}
