@@ -5276,7 +5276,7 @@ components:
                 known: { type: integer, format: int64, minimum: 0, description: 'How many there are, including those that are down.' }
             warnings:
               type: array
-              description: How writes could be lost, and how to prevent it.
+              description: How writes could be lost, and how to prevent it. A loss that has happened comes first, until it is recovered or accepted.
               items: { type: string }
         clock:
           type: object

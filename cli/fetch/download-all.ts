@@ -5,6 +5,7 @@ import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { hidePasswords } from '../../src/lib/hide-passwords.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
+import { toShellWord } from '../../src/lib/shell-word.ts';
 import { withLock } from '../../src/terminal/lock.ts';
 import { program } from '../../src/terminal/program.ts';
 import { checkFile } from './check-file.ts';
@@ -194,9 +195,5 @@ function describeFailures(failures: readonly Failed[], outcome: string, byHand: 
   ].join('\n');
 }
 
-export const toCommandLine = (words: readonly string[]): string => `${program} ${words.map(quote).join(' ')}`;
-
-/** Quotes a word for a POSIX shell. */
-function quote(word: string): string {
-  return /^[\w./:,@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
-}
+export const toCommandLine = (words: readonly string[]): string =>
+  `${program} ${words.map(toShellWord).join(' ')}`;

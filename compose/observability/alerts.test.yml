@@ -24,6 +24,18 @@ tests:
     input_series:
       - { series: 'planbase_info{role="api"}', values: 1x20 }
       - { series: planbase_sweeper_leading, values: 1x20 }
+      - { series: planbase_lost_plans, values: 2x15 0x5 }
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 12m
+        exp_samples: [{ labels: 'ALERTS{alertname="PlanbaseWritesLost", alertstate="firing", severity="page"}', value: 1 }]
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 18m
+        exp_samples: []
+  - interval: 1m
+    input_series:
+      - { series: 'planbase_info{role="api"}', values: 1x20 }
+      - { series: planbase_sweeper_leading, values: 1x20 }
       - { series: planbase_redis_losses_total, values: 0x5 1x15 }
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}

@@ -70,11 +70,12 @@ groups:
           summary: A change stream entry is unreadable
           description: The log line `unreadable stream entry, skipped` has its revision.
       - alert: PlanbaseWritesLost
-        expr: sum(increase(planbase_redis_losses_total[1h])) > 0
+        # Only the counter knows of writes that were lost before they reached the history.
+        expr: max(planbase_lost_plans) > 0 or sum(increase(planbase_redis_losses_total[1h])) > 0
         labels: { severity: page }
         annotations:
           summary: Redis has lost confirmed writes
-          description: The log line `redis has lost confirmed writes` shows the last known revision and the one Redis has now.
+          description: Keep writers out, and run `planbase recover`. If it finds nothing, see the log line `redis has lost confirmed writes`.
       - alert: PlanbaseRedisMemory
         expr: max(planbase_redis_memory_bytes) > 0.8 * max(planbase_redis_memory_limit_bytes)
         for: 5m

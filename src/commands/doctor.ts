@@ -1,10 +1,11 @@
 import type { Config } from '../config.ts';
-import { openSearch } from '../es/client.ts';
+import { openSearch, type Search } from '../es/client.ts';
 import { toReason } from '../lib/error-reason.ts';
 import { hidePasswords } from '../lib/hide-passwords.ts';
 import { createLogger } from '../lib/log.ts';
 import { checkElasticsearch } from '../maintenance/doctor/check-elasticsearch.ts';
 import { checkAdmission, checkIssuer, checkToken } from '../maintenance/doctor/check-issuer.ts';
+import { checkLosses } from '../maintenance/doctor/check-losses.ts';
 import { checkQueues, checkRabbitmq } from '../maintenance/doctor/check-rabbitmq.ts';
 import { checkRedis } from '../maintenance/doctor/check-redis.ts';
 import type { Finding, Note } from '../maintenance/doctor/finding.ts';
@@ -37,8 +38,8 @@ export const doctor = defineCommand(
   'check how Planbase and its engines are configured',
   {
     purpose:
-      'Checks that Planbase, its engines, and the identity provider are configured for production. It changes ' +
-      'nothing. Each finding says what is wrong, what the risk is, and how to fix it. Kernel settings are checked for ' +
+      'Checks that Planbase, its engines, and the identity provider are configured for production, and that no write is lost. ' +
+      'It changes nothing. Each finding says what is wrong, what the risk is, and how to fix it. Kernel settings are checked for ' +
       'engines on this machine. See docs/operate/systemd.md.',
     options,
     exitCodes: '0 nothing to do, 1 something needs action, 2 invalid options or settings.',
@@ -117,17 +118,28 @@ async function withRedis(config: Config): Promise<(Finding | Note)[]> {
     const { isCluster } = await checkDurability(store);
     if ((isCluster || config.redisSentinels !== undefined) && 'remotePort' in stream)
       url.host = `${stream.remoteAddress}:${stream.remotePort}`;
-    return await checkRedis(store, url.href);
+    const findings = await checkRedis(store, url.href);
+    return [...(await withSearch(config, (search) => checkLosses({ store, search }))), ...findings];
   } finally {
     closeStore(store);
   }
 }
 
-async function withElasticsearch(config: Config): Promise<(Finding | Note)[]> {
+function withElasticsearch(config: Config): Promise<(Finding | Note)[]> {
+  const { elasticsearchUrls, elasticsearchApiKey } = config;
+  return withSearch(config, (search) =>
+    checkElasticsearch(search, elasticsearchUrls[0] ?? '', elasticsearchApiKey !== undefined),
+  );
+}
+
+async function withSearch<Result>(
+  config: Config,
+  check: (search: Search) => Promise<Result>,
+): Promise<Result> {
   const { elasticsearchUrls, elasticsearchApiKey, namePrefix } = config;
   const search = openSearch(elasticsearchUrls, searchTimeoutMs, new Names(namePrefix), elasticsearchApiKey);
   try {
-    return await checkElasticsearch(search, elasticsearchUrls[0] ?? '', elasticsearchApiKey !== undefined);
+    return await check(search);
   } finally {
     await search.close();
   }

@@ -138,7 +138,7 @@ export const indexSettings = {
     'ANTI_ENTROPY_MS',
     integer(100, 3_600_000),
     60_000,
-    'Interval between checks for external changes to the index',
+    'Interval between checks for external changes to the index, and for lost writes',
   ),
   outdatedIndex: setting(
     'OUTDATED_INDEX',

@@ -121,6 +121,11 @@ const gauges: readonly SnapshotGauge<Pipeline>[] = [
     of: ({ nowMs, drift }) => drift && Math.max(nowMs - drift.seenMs, 0) / 1_000,
   },
   {
+    name: 'planbase_lost_plans',
+    help: 'Plans with a confirmed write that Redis has lost, and that is neither recovered nor accepted.',
+    of: ({ lostPlans = 0 }) => lostPlans,
+  },
+  {
     name: 'planbase_history_lost',
     help: 'Whether the history index was lost, with revisions that were stored only there: 1 or 0.',
     of: ({ historyLost }) => Number(historyLost !== undefined),

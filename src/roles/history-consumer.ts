@@ -1,6 +1,7 @@
 import type { Config } from '../config.ts';
 import { consumeHistory } from '../consumers/history/consume-history.ts';
 import { ensureHistory } from '../es/history-index.ts';
+import { watchLosses } from '../maintenance/losses/watch.ts';
 import { openBlocking, untilReady } from '../store/connection.ts';
 import { type Consumer, type ConsumerDeps, runConsumerRole } from './consumer.ts';
 import type { Telemetry } from './role.ts';
@@ -20,7 +21,7 @@ function historyConsumer(deps: ConsumerDeps): Consumer {
       const blocking = openBlocking(deps, deps.logger);
       // The loop reports it if there is no connection.
       await untilReady(blocking, connectMs).catch(() => {});
-      await consumeHistory({ ...deps, blocking }, signal);
+      await Promise.all([consumeHistory({ ...deps, blocking }, signal), watchLosses(deps, signal)]);
     },
   };
 }

@@ -13,6 +13,7 @@ const functions = {
   transact: '',
   transact_freeing: 'allow-oom',
   touch: 'allow-oom',
+  confirm_plan: '',
   present: 'allow-oom',
   mark: 'allow-oom',
   fail_plan: 'allow-oom',

@@ -64,6 +64,7 @@ test('writes that Redis lost are passed over, and a recovered copy stands for it
   expect(await listAncestors(later)).toEqual([later.revision, kept.revision]);
   expect(await get(await toAsOf(lost))).toMatchObject(naming(lost));
 
+  expect((await run('recover', '--plan', lost.objectId, '--accept')).code).toBe(0);
   expect((await run('recover', '--write')).code).toBe(0);
   await planbase.untilAtRest();
   const [copy] = (await get(`/v1/revisions?objectId=${created.objectId}&hasLinks=true`)).items;

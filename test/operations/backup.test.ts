@@ -153,7 +153,7 @@ test('writes after a backup are recovered from the history', async () => {
   await Promise.all([planbase.replace('api'), startRoles()]);
   await planbase.untilAtRest();
   const listed = await run('recover');
-  expect([listed.code, listed.lines.length]).toEqual([1, 6]);
+  expect([listed.code, listed.lines.length]).toEqual([1, 7]);
   for (const [plan, text] of [
     [changed, 'replace by'],
     [deleted, 'Delete it again'],
@@ -163,7 +163,7 @@ test('writes after a backup are recovered from the history', async () => {
   }
   expect((await request('GET', pathOf(created))).status).toBe(404);
   const written = await run('recover', '--write');
-  expect([written.code, written.lines.length]).toEqual([0, 5]);
+  expect([written.code, written.lines.length]).toEqual([0, 6]);
   expect(written.errors).toContain('no tax credit:\n  example.com  TX 2026\nTo get them back');
   await declare();
   expect((await run('recover')).errors).not.toContain('TX 2026');

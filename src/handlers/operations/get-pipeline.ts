@@ -1,3 +1,4 @@
+import { describeLostPlans, lossRemedy } from '../../lib/loss-warning.ts';
 import type { AllHandlers, Handlers } from '../../routes/generated/handlers.ts';
 import { clockWarnings, measureClock } from '../../store/clock.ts';
 import {
@@ -57,7 +58,7 @@ export const getPipeline: Handlers<Context>['getPipeline'] = async (_request, co
         ...(memory.limitBytes > 0 && { limitBytes: memory.limitBytes }),
         warnings: memoryWarnings(memory),
       },
-      durability: toDurability(durability),
+      durability: toDurability(durability, numbers.lostPlans),
       clock: {
         offsetSeconds: Math.round(clock.offsetMs) / 1_000,
         warnings: clockWarnings(clock).map(({ text }) => text),
@@ -83,10 +84,11 @@ export const getConsumers: AllHandlers<Context>['getConsumers'] = async (_reques
   return { status: 200, headers: {}, body };
 };
 
-function toDurability(durability: Durability) {
+function toDurability(durability: Durability, lostPlans = 0) {
   const { evictionPolicy, isAppendOnly, fsync, replicas } = durability;
   const refused = describeRefusal(durability);
   const warnings = [
+    ...(lostPlans === 0 ? [] : [`${describeLostPlans(lostPlans)} ${lossRemedy}`]),
     ...(refused === undefined ? [] : [refused]),
     ...listWarnings(durability),
     ...listMissingReplicas(durability),

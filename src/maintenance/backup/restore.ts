@@ -26,6 +26,7 @@ import type { Store } from '../../store/connection.ts';
 import { mapRedisErrors } from '../../store/errors.ts';
 import { readStoreId } from '../../store/identity.ts';
 import { forgetHistoryLoss } from '../../store/indexing/index-loss.ts';
+import { writeLossCheck } from '../../store/lost-writes.ts';
 import type { BackupRecord, Counted } from './backup.ts';
 import { BackupError, type Manifest, readRecords } from './folder.ts';
 
@@ -74,6 +75,8 @@ export async function restoreHistory({ store, search }: Engines, source: Source)
   }
   await writeHistory(search, id, source);
   await forgetHistoryLoss(store);
+  // The restored revisions may show a loss, so the next check must read them all.
+  await writeLossCheck(store, { head: 0 });
 }
 
 /** Returns the id of a store that was restored from this backup. A copy must not be mistaken for its original. */

@@ -30,11 +30,11 @@ export function reverseChange(
 }
 
 export const describeValues = ({ base, theirs }: Conflict): string =>
-  `was ${show(base)} at this revision, and is ${show(theirs)} now`;
+  `was ${showValue(base)} at this revision, and is ${showValue(theirs)} now`;
 
 const maxShown = 100;
 
-function show(value: unknown): string {
+export function showValue(value: unknown): string {
   const text = JSON.stringify(value) ?? 'absent';
   return text.length > maxShown ? `${text.slice(0, maxShown)}…` : text;
 }

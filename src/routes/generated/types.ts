@@ -3351,7 +3351,7 @@ export interface components {
                      */
                     known: number;
                 };
-                /** @description How writes could be lost, and how to prevent it. */
+                /** @description How writes could be lost, and how to prevent it. A loss that has happened comes first, until it is recovered or accepted. */
                 warnings: string[];
             };
             /** @description The Redis clock, which sets revisions and times. */

@@ -434,21 +434,33 @@ do
     return '[' .. table.concat(answers, ',') .. ']'
   end
 
-  -- ARGV: plan, its revision when it was read, a version in the index. Writes the same body again, or the same
-  -- deletion, under a revision above both. Returns the new revision; an empty string if the plan has changed since it
-  -- was read.
-  function api.touch(_, args)
-    local plan, seen, version = args[1], args[2], args[3]
-    local before = read_plan(plan)
+  -- Writes a plan's body again, or its deletion. Returns the new revision; an empty string if the plan no longer has the
+  -- revision `seen`. `change` has the plan, and what differs from a repair.
+  local function write_again(change, seen, state)
+    local before = read_plan(change.plan)
     if (before.revision or '0') ~= seen then return '' end
-    local stored = redis.call('HMGET', plan_key(plan), 'body', 'actor')
-    local state = read_state()
+    local stored = redis.call('HMGET', plan_key(change.plan), 'body', 'actor')
     before.body = stored[1]
-    local revision = write({ plan = plan, body = text(stored[1]), org = text(before.org), objects = before.objects,
-      count = before.count, actor = text(stored[2]), trace = '', operation = 'touch', above = tonumber(version),
-      now = now_us() }, before, state, {}, {})
+    change.body, change.objects, change.count = text(stored[1]), before.objects, before.count
+    change.org, change.actor = change.org or text(before.org), change.actor or text(stored[2])
+    change.operation, change.trace, change.now = change.operation or 'touch', '', now_us()
+    local revision = write(change, before, state, {}, {})
     save_state(state)
     return revision
+  end
+
+  -- ARGV: plan, its revision when it was read, a version in the index. Writes it again under a revision above both.
+  function api.touch(_, args)
+    return write_again({ plan = args[1], above = tonumber(args[3]) }, args[2], read_state())
+  end
+
+  -- ARGV: plan, its revision when it was read, organization, reason, limit of the stream in bytes. Writes it again with
+  -- that reason, as a deletion if it does not exist. Returns `full` if the stream is.
+  function api.confirm_plan(_, args)
+    local change, state = { plan = args[1], statedByClient = { reason = args[4] } }, read_state()
+    if check_room({ streamBytes = tonumber(args[5]) }, state, args[3], 0, 0) then return 'full' end
+    if not read_plan(change.plan).living then change.operation, change.org, change.actor = 'delete', args[3], 'recover' end
+    return write_again(change, args[2], state)
   end
 
   -- Writes a revision from a backup with its former number and time, unless the store has it already: {plan, revision,

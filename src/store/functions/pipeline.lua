@@ -48,6 +48,7 @@ function api.pipeline(_, args)
     rebuild = find_rebuild(''),
     gauges = #gauges > 0 and gauges or nil,
     drift = #drift > 0 and drift or nil,
+    lostPlans = tonumber(redis.call('HGET', GAUGES .. ':losses', 'plans') or ''),
     historyLost = lost[1] and { atMs = tonumber(lost[1]), before = lost[2] } or nil,
   })
 end

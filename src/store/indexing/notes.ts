@@ -5,6 +5,7 @@ import { call } from '../library.ts';
 type NoteName =
   | 'gauges'
   | 'gauges:consumers'
+  | 'gauges:losses'
   | 'drift'
   | 'pauses'
   | 'positions'

@@ -47,6 +47,8 @@ export interface Pipeline {
   readonly queuesSeenMs: number | undefined;
   /** When the loss of the history's index was detected, and the first revision that was not lost. */
   readonly historyLost?: { readonly atMs: number; readonly before: string };
+  /** Plans with a lost write that is neither recovered nor accepted; undefined before the first check. */
+  readonly lostPlans?: number;
   /** Undefined before the first run of anti-entropy. */
   readonly drift: Drift | undefined;
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { describeLostPlans, lossRemedy } from '../../../lib/loss-warning.ts';
 import { conclude } from './conclusion.ts';
 import { at, toBroker, toNodes, well } from './pipeline.fixture.ts';
 import { keepReadings, type Pipeline } from './reading.ts';
@@ -26,6 +27,10 @@ const ranked: [string, Changes][] = [
   [
     'New plans are refused, because Redis is low on memory.',
     { memory: { usedBytes: 9, warnings: ['Full.'] } },
+  ],
+  [
+    'Redis has lost confirmed writes to 2 plans.',
+    { durability: { ...well.durability, warnings: [`${describeLostPlans(2)} ${lossRemedy}`] } },
   ],
   [
     'RabbitMQ is unavailable, but every change is saved.',

@@ -1,6 +1,7 @@
 /** Everything that can be wrong with the pipeline, and what to do about it. */
 
 import { count } from '../../../lib/count.ts';
+import { isLossWarning, lossRemedy } from '../../../lib/loss-warning.ts';
 import { toClock } from './amounts.ts';
 import { listDelays, listPauses } from './delays.ts';
 import { type Figures, isSilent, type Pipeline, type Silence } from './reading.ts';
@@ -15,6 +16,7 @@ export function listTroubles(figures: Figures): Trouble[] {
   );
   return [
     ...findRefusals(pipeline),
+    ...findLosses(pipeline),
     ...outages,
     ...(explained.includes('consumers') ? [] : findLostNodes(pipeline)),
     ...listDelays(figures, explained),
@@ -68,6 +70,15 @@ function findRefusals({ store, stream, memory }: Pipeline): Trouble[] {
       remedy,
     });
   return refusals;
+}
+
+function findLosses({ durability }: Pipeline): Trouble[] {
+  return durability.warnings.filter(isLossWarning).map((warning) => ({
+    stage: 'redis',
+    title: warning.replace(lossRemedy, '').trim(),
+    effect: 'Reads, searches, and quotes lack those changes. The history still has them.',
+    remedy: lossRemedy,
+  }));
 }
 
 const listDown = ({ elasticsearch }: Pipeline) => elasticsearch?.nodes.filter(({ isUp }) => !isUp) ?? [];
@@ -163,7 +174,11 @@ function findWarnings({ durability, clock, settings, drift, historyLost }: Pipel
     'Restore it from a backup with planbase restore --history, then run planbase audit --repair --history.';
   const drifted = 'Planbase repairs the index by itself. Find out what else writes to it.';
   return [
-    ...warn('redis', 'Redis could lose confirmed writes.', durability.warnings),
+    ...warn(
+      'redis',
+      'Redis could lose confirmed writes.',
+      durability.warnings.filter((each) => !isLossWarning(each)),
+    ),
     ...warn('history', 'The history has lost its older revisions.', historyLost ? [lost] : []),
     ...warn('elasticsearch', 'The search index differs from Redis.', drift?.plans ? [drifted] : []),
     ...warn('redis', 'The Redis clock needs attention.', clock.warnings),

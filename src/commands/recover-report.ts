@@ -1,0 +1,112 @@
+/** What `recover` prints, and its exit code. */
+import type { HistorySummary } from '../es/history-index.ts';
+import { toShellWord } from '../lib/shell-word.ts';
+import type { Outcome } from '../maintenance/backup/recover.ts';
+import type { Loss } from '../maintenance/losses/find-losses.ts';
+import { findDifference } from '../plan/document/difference.ts';
+import { showValue } from '../plan/document/reverse.ts';
+import { program } from '../terminal/program.ts';
+import { isUndo } from '../writes/undo-id.ts';
+import { exitCodes } from './command.ts';
+
+const maxValues = 20;
+
+export class RecoverReport {
+  readonly #open = { writable: 0, rejected: 0, overtaken: 0, doubtful: 0, deletion: 0 };
+  /** By lost revision, why the store has rejected it. */
+  readonly #rejections = new Map<number, string>();
+  readonly #restoredTransactions = new Set<string>();
+  #acceptedCount = 0;
+
+  addAttempt(loss: Loss, outcome: Outcome, verb: 'written' | 'accepted'): void {
+    if ('reason' in outcome) {
+      this.#rejections.set(loss.document.revision, outcome.reason);
+      return;
+    }
+    console.log(`${describe(loss)}: ${verb} as ${outcome.revision}`);
+    if (verb === 'accepted') this.#acceptedCount += 1;
+    else for (const write of loss.branch.writes) this.#restoredTransactions.add(toTransaction(write));
+  }
+
+  addOpen(loss: Loss): void {
+    const rejection = this.#rejections.get(loss.document.revision);
+    this.#open[rejection === undefined ? loss.kind : 'rejected'] += 1;
+    console.log(
+      describe(loss) + (rejection === undefined ? this.#explain(loss) : `: rejected, ${rejection}`),
+    );
+  }
+
+  /**
+   * Prints the totals, and returns the exit code.
+   *
+   * @param plan the only one that was examined
+   */
+  conclude(plan: string | undefined): number {
+    const { writable, rejected, overtaken, doubtful, deletion } = this.#open;
+    const totals = [
+      [this.#acceptedCount, 'Accepted losses', ''],
+      [writable, 'Lost plans', '. Write them again with --write.'],
+      [rejected, 'Rejected', ''],
+      [
+        overtaken,
+        'Lost writes that others have followed',
+        '. Apply each one, or give them up with --accept.',
+      ],
+      [doubtful, 'Plans that may have been deleted on purpose', '. To write one, use --plan ID --write.'],
+      [deletion, 'Lost deletions', '. Delete those plans again, or keep them with --accept.'],
+    ] as const;
+    for (const [count, name, advice] of totals) if (count > 0) console.log(`${name}: ${count}${advice}`);
+    if (totals.every(([count]) => count === 0))
+      console.log(plan === undefined ? 'No plans are lost.' : `Nothing of ${plan} is lost.`);
+    return writable + rejected + overtaken + doubtful > 0 ? exitCodes.failure : exitCodes.success;
+  }
+
+  #explain(loss: Loss): string {
+    const { kind, document } = loss;
+    if (kind === 'writable') return '';
+    if (kind === 'doubtful') return '. It may have been deleted on purpose';
+    if (kind === 'overtaken') return explainOvertaken(loss);
+    return [
+      isUndo(document.statedByClient?.changeSet ?? '') ? '. It was part of an undo' : '',
+      this.#restoredTransactions.has(toTransaction(document))
+        ? '. It was part of a transaction whose other writes are now restored'
+        : '',
+      loss.branch.isOvertaken ? describeRival(loss) : '',
+      '. Delete it again if it should be gone',
+    ].join('');
+  }
+}
+
+/** Returns what the writes of one transaction have in common. */
+const toTransaction = ({ org, at, trace, statedByClient }: HistorySummary): string =>
+  JSON.stringify([org, at, trace, statedByClient?.changeSet]);
+
+function describe({ document, stored, present }: Loss): string {
+  const { plan, revision, operation, actor, at } = document;
+  const has = present === undefined ? 'no such plan' : stored;
+  return `${plan}  ${revision}  ${operation} by ${actor} at ${new Date(at).toISOString()}; the store has ${has}`;
+}
+
+function describeRival({ branch }: Loss): string {
+  const { actor = 'somebody', operation } = branch.rivals.at(-1) ?? {};
+  return `. Since then, ${actor} has ${operation === 'delete' ? 'deleted' : 'written'} the plan`;
+}
+
+function explainOvertaken(loss: Loss): string {
+  const { plan } = loss.document;
+  // Without the equals sign, an ID that begins with a hyphen would be read as an option.
+  const option = `--plan${plan.startsWith('-') ? '=' : ' '}${toShellWord(plan)}`;
+  const command = `To apply the lost values, run: ${program} recover ${option} --write`;
+  return [describeRival(loss), ...listValues(loss), command].join('\n    ');
+}
+
+function listValues({ present, merged }: Loss): string[] {
+  if (present === undefined || merged === undefined) return ['The whole plan is lost.'];
+  const { changes, isComplete } = findDifference(present, merged);
+  if (changes.length === 0) return ['Only objectIds, or the order of a list, are lost.'];
+  const lines = changes
+    .slice(0, maxValues)
+    .map(({ path, from, to }) => `${path} was ${showValue(to)}, and is ${showValue(from)} now`);
+  const more = changes.length - lines.length;
+  return more === 0 ? lines : [...lines, `and ${isComplete ? '' : 'over '}${more} more`];
+}

@@ -1,0 +1,11 @@
+/** What `doctor` and the pipeline say about lost writes. The page recognizes the warning by its beginning. */
+import { count } from './count.ts';
+
+const beginning = 'Redis has lost confirmed writes';
+
+export const describeLostPlans = (plans: number): string => `${beginning} to ${count(plans, 'plan')}.`;
+
+export const lossRemedy =
+  'Keep writers out, and run planbase recover to list them. Then add --write to bring them back, or --accept to give them up.';
+
+export const isLossWarning = (warning: string): boolean => warning.startsWith(beginning);

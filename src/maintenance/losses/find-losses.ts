@@ -1,0 +1,141 @@
+/** Finds the lost writes that are still open: the store lacks their values, and no operator has accepted that. */
+import type { Engines } from '../../engines.ts';
+import { getDocument, type HistoryDocument, type HistorySummary } from '../../es/history-index.ts';
+import { readSummaries } from '../../es/history-links.ts';
+import { canonical } from '../../json/canonical.ts';
+import { inGroups } from '../../lib/groups.ts';
+import { mergePlans } from '../../plan/document/merge.ts';
+import type { Plan } from '../../plan/types.ts';
+import { readRevision } from '../../store/indexing/history.ts';
+import { readManyIndexing, readPlan } from '../../store/reads.ts';
+import { everyone, type Lost } from '../backup/recover.ts';
+import { type Branch, findBranches } from './branches.ts';
+import type { Survey } from './survey.ts';
+
+export interface Loss extends Lost {
+  /**
+   * - `writable`: only repairs came after it.
+   * - `overtaken`: somebody has written the plan since, without having seen it.
+   * - `doubtful`: the plan is gone, and the history may lack a deliberate deletion.
+   * - `deletion`: the plan was deleted, and is back.
+   */
+  readonly kind: 'writable' | 'overtaken' | 'doubtful' | 'deletion';
+  /** False if a gap in the history would explain it as well. */
+  readonly isProven: boolean;
+  readonly branch: Branch;
+  /** The plan in the store. */
+  readonly present: Plan | undefined;
+  /** If it is overtaken, the present plan with the lost values. */
+  readonly merged?: Plan;
+}
+
+type Proof = Pick<Survey, 'chain' | 'gap'>;
+
+/** Plans that are read and written at the same time. */
+export const pagePlans = 50;
+/** So many later writes of a plan are compared with a lost one, to see whether somebody has repeated it. */
+const maxRivals = 20;
+
+/** Yields the losses of the suspects. Those of a plan are on one page, newest first. Throws `Failure`. */
+export async function* findLosses(
+  engines: Engines,
+  survey: Survey,
+  signal: AbortSignal,
+): AsyncGenerator<Loss[]> {
+  for (const plans of inGroups(survey.suspects, pagePlans)) {
+    signal.throwIfAborted();
+    yield await readLosses(engines, survey, plans);
+  }
+}
+
+/**
+ * Returns the losses of up to `pagePlans` plans. Throws `Failure`.
+ *
+ * @param backedUp revisions of these plans that the history may lack
+ */
+export async function readLosses(
+  engines: Engines,
+  proof: Proof,
+  plans: readonly string[],
+  backedUp: readonly HistoryDocument[] = [],
+): Promise<Loss[]> {
+  const { store, search } = engines;
+  const recorded = Map.groupBy([...backedUp, ...(await readSummaries(search, plans))], ({ plan }) => plan);
+  // The store is read last, so that it has every revision of the history that it has not lost.
+  const states = await readManyIndexing(store, plans);
+  const readOfPlan = async (plan: string) => {
+    const read: Read = async (revision) =>
+      (await readDocument(engines, plan, revision)) ?? backedUp.find((each) => each.revision === revision);
+    const stored = states.get(plan)?.committed ?? 0;
+    const revisions = await withNewest(recorded.get(plan) ?? [], stored, read);
+    const branches = findBranches(revisions, stored, proof.chain.wasSkipped);
+    if (branches.length === 0) return [];
+    const present = toPlan(await readPlan(store, everyone, plan));
+    return await Promise.all(branches.map((branch) => judge(branch, { stored, present, read }, proof)));
+  };
+  return (await Promise.all(plans.map(readOfPlan))).flat().filter((loss) => loss !== undefined);
+}
+
+type Read = (revision: number) => Promise<HistoryDocument | undefined>;
+
+async function readDocument({ store, search }: Engines, plan: string, revision: number) {
+  const change = await readRevision(store, everyone, plan, `${revision}`);
+  if (change !== undefined && change !== 'hidden') return change;
+  return await getDocument(search, { plan, org: undefined }, `${revision}`);
+}
+
+/** Adds the revisions that lead to the stored one, and that searches of the history do not find yet. */
+async function withNewest(recorded: readonly HistorySummary[], stored: number, read: Read) {
+  const revisions = new Map(recorded.map((each) => [each.revision, each]));
+  for (let next = stored; next > 0 && !revisions.has(next); ) {
+    const found = await read(next);
+    if (found === undefined) break;
+    const { body: _, ...summary } = found;
+    revisions.set(next, summary);
+    next = found.base ?? 0;
+  }
+  return [...revisions.values()];
+}
+
+const toPlan = (found: { readonly body?: string } | undefined): Plan | undefined =>
+  found?.body ? JSON.parse(found.body) : undefined;
+
+/** Returns undefined if nothing of the branch is missing. */
+async function judge(
+  branch: Branch,
+  { stored, present, read }: { stored: number; present: Plan | undefined; read: Read },
+  { chain, gap }: Proof,
+): Promise<Loss | undefined> {
+  const { last, newest, fork, rivals, isOvertaken } = branch;
+  const document: HistoryDocument | undefined =
+    last.operation === 'delete' ? last : await read(last.revision);
+  if (document === undefined) return undefined;
+  const lost = toPlan(document);
+  const isProven = stored > 0 || isOvertaken || chain.isSkippedSince(newest, 0);
+  const found = { document, stored: `${stored}`, isProven, branch, present };
+  if (lost === undefined) {
+    // A plan that somebody has created since is not the one that was deleted.
+    const isAnother = rivals.some(({ operation }) => operation === 'create');
+    return present === undefined || (isOvertaken && isAnother) ? undefined : { ...found, kind: 'deletion' };
+  }
+  if (hasValues(present, undefined, lost)) return undefined;
+  if (!isOvertaken) {
+    // If the history has had a gap since the loss, the plan may have been recovered and deleted in that gap.
+    return { ...found, kind: stored > 0 || chain.isSkippedSince(newest, gap) ? 'writable' : 'doubtful' };
+  }
+  const isCreation = branch.writes.at(-1)?.operation === 'create';
+  const before = fork === undefined || isCreation ? undefined : toPlan(await read(fork));
+  if (hasValues(present ?? before, before, lost)) return undefined;
+  for (const { revision } of rivals.slice(0, maxRivals))
+    if (hasValues(toPlan(await read(revision)), before, lost)) return undefined;
+  const canMerge = before !== undefined && present?._org === lost._org;
+  return { ...found, kind: 'overtaken', merged: canMerge ? mergePlans(before, present, lost).plan : lost };
+}
+
+/** Whether a plan has every value that was changed from `before` to `lost`. Without `before`, that is all of them. */
+function hasValues(plan: Plan | undefined, before: Plan | undefined, lost: Plan): boolean {
+  if (plan === undefined) return false;
+  if (before === undefined) return canonical(plan) === canonical(lost);
+  const { plan: merged, conflicts } = mergePlans(before, lost, plan);
+  return conflicts.length === 0 && canonical(merged) === canonical(plan);
+}

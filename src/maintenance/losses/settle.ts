@@ -1,0 +1,79 @@
+/** Ends losses: by writing them back, by applying their values over later writes, or by accepting them. */
+import type { Engines } from '../../engines.ts';
+import { canonical } from '../../json/canonical.ts';
+import type { Plan } from '../../plan/types.ts';
+import { encodeFacts } from '../../revision-facts.ts';
+import type { Store } from '../../store/connection.ts';
+import { confirmPlan } from '../../store/lost-writes.ts';
+import { changedMeanwhile, type Outcome, writeBack, writeOver } from '../backup/recover.ts';
+import { findLosses, type Loss } from './find-losses.ts';
+import { toAcceptedReason, toAppliedReason } from './reasons.ts';
+import type { Survey } from './survey.ts';
+
+export interface Remedy {
+  appliesTo(loss: Loss): boolean;
+  settle(store: Store, loss: Loss): Promise<Outcome>;
+}
+
+export const writeSafely: Remedy = { appliesTo: ({ kind }) => kind === 'writable', settle: writeBack };
+
+/** @param findFault says why a merged plan must not be stored */
+export function writeAnyway(findFault: (plan: Plan) => string | undefined): Remedy {
+  return {
+    appliesTo: ({ kind }) => kind !== 'deletion',
+    async settle(store, loss) {
+      const { document, merged, stored } = loss;
+      if (merged === undefined) return await writeBack(store, loss);
+      const fault = findFault(merged);
+      if (fault !== undefined) return { reason: `with the later writes, ${fault}. Edit the plan instead` };
+      // This is an edit of its own. A copy would hide the later writes from an undo or an import.
+      const statedByClient = { reason: toAppliedReason(document.revision) };
+      const facts = encodeFacts({ actorName: document.actorName });
+      return await writeOver(store, stored, { ...document, statedByClient, body: canonical(merged) }, facts);
+    },
+  };
+}
+
+export const accept: Remedy = {
+  appliesTo: () => true,
+  async settle(store, { document: { plan, org, revision: lost }, stored }) {
+    const revision = await confirmPlan(store, { plan, stored, org, reason: toAcceptedReason(lost) });
+    return revision === undefined ? changedMeanwhile : { revision };
+  },
+};
+
+/** Anti-entropy may repair a plan between its reading and its writing. */
+const maxRaces = 3;
+
+/**
+ * Yields each attempt to settle a loss. A rejected one is repeated while others succeed, because a plan that was written
+ * may have given up objects that it needs. Throws `Failure`.
+ */
+export async function* settleLosses(
+  engines: Engines,
+  survey: Survey,
+  remedy: Remedy,
+  signal: AbortSignal,
+): AsyncGenerator<{ readonly loss: Loss; readonly outcome: Outcome }> {
+  const settled = new Set<number>();
+  const isWanted = (loss: Loss) => remedy.appliesTo(loss) && !settled.has(loss.document.revision);
+  const attempt = async (loss: Loss) => ({ loss, outcome: await remedy.settle(engines.store, loss) });
+  let { suspects } = survey;
+  for (let pass = 1; suspects.length > 0; pass++) {
+    const unfinished: string[] = [];
+    let isWorthRepeating = false;
+    for await (const page of findLosses(engines, { ...survey, suspects }, signal)) {
+      const byPlan = Map.groupBy(page.filter(isWanted), ({ document }) => document.plan);
+      // A pass takes only a plan's oldest loss, so that the values of the newest are written last.
+      const oldest = [...byPlan.values()].flatMap((losses) => losses.slice(-1));
+      for (const { loss, outcome } of await Promise.all(oldest.map(attempt))) {
+        const { plan, revision } = loss.document;
+        if ('revision' in outcome) settled.add(revision);
+        if (byPlan.get(plan)?.some(isWanted)) unfinished.push(plan);
+        isWorthRepeating ||= 'revision' in outcome || (outcome === changedMeanwhile && pass <= maxRaces);
+        yield { loss, outcome };
+      }
+    }
+    suspects = isWorthRepeating ? unfinished : [];
+  }
+}

@@ -1,0 +1,85 @@
+/** Finds the plans that may have lost a write, from those fields of the history that are cheap to read. */
+import type { Engines } from '../../engines.ts';
+import { refreshHistory } from '../../es/history-index.ts';
+import { type Commit, readCommits, readHighestRevision } from '../../es/history-links.ts';
+import { readHead } from '../../store/feed/exports.ts';
+import { readGap } from '../../store/history-gap.ts';
+import { readBirth } from '../../store/identity.ts';
+import { readManyIndexing } from '../../store/reads.ts';
+import { untilComplete } from '../backup/recover.ts';
+import { Chain } from './chain.ts';
+
+export interface Bounds {
+  readonly head: number;
+  readonly born: number;
+  /** The head, or a higher revision that the store has lost. */
+  readonly highest: number;
+  /** The history may lack revisions up to this number. */
+  readonly gap: number;
+}
+
+export interface Survey extends Bounds {
+  readonly chain: Chain;
+  /** No other plan has lost a write. */
+  readonly suspects: readonly string[];
+}
+
+/** Throws `Failure('unavailable')`. */
+export async function readBounds({ store, search }: Engines): Promise<Bounds> {
+  // A commit is in the store before it is in the history. In this order, a new one cannot seem to be above the head.
+  await refreshHistory(search);
+  const recorded = await readHighestRevision(search);
+  const head = Number(await readHead(store));
+  const born = Number(await readBirth(store));
+  // Revisions count microseconds.
+  const gap = ((await readGap(store)) ?? 0) * 1_000;
+  return { head, born, highest: Math.max(head, recorded), gap };
+}
+
+/** Also waits until the history has every commit up to the head. Throws `Failure`. */
+export async function readCompleteBounds(engines: Engines, signal: AbortSignal): Promise<Bounds> {
+  // After a loss of Elasticsearch, there may be no index to read yet.
+  await untilComplete(engines.store, signal);
+  const bounds = await readBounds(engines);
+  await untilComplete(engines.store, signal);
+  return bounds;
+}
+
+/** Follows the chain through the history's revisions above `after`. Throws `Failure('unavailable')`. */
+export async function followChain(
+  { search }: Engines,
+  bounds: Bounds,
+  after: number,
+  signal: AbortSignal,
+  onCommit?: (commit: Commit, isOnChain: boolean, gapCount: number) => void,
+): Promise<Chain> {
+  const chain = new Chain(bounds);
+  await refreshHistory(search);
+  for await (const commits of readCommits(search, after, bounds.highest)) {
+    signal.throwIfAborted();
+    for (const commit of commits) {
+      const isOnChain = chain.add(commit);
+      onCommit?.(commit, isOnChain, chain.gapCount);
+    }
+  }
+  return chain;
+}
+
+/** Reads the whole chain. Throws `Failure('unavailable')`. */
+export async function surveyHistory(engines: Engines, bounds: Bounds, signal: AbortSignal): Promise<Survey> {
+  const suspects = new Set<string>();
+  const newest = new Map<string, Commit & { readonly gapCount: number }>();
+  const chain = await followChain(engines, bounds, 0, signal, (commit, isOnChain, gapCount) => {
+    if (!newest.has(commit.plan)) newest.set(commit.plan, { ...commit, gapCount });
+    // The commit that skipped this one may be in a gap. Then only the plan's own links show the loss.
+    const spansGap = newest.get(commit.plan)?.gapCount !== gapCount;
+    if (!isOnChain || spansGap) suspects.add(commit.plan);
+  });
+  const states = await readManyIndexing(engines.store, [...newest.keys()]);
+  for (const { plan, revision, operation } of newest.values()) {
+    const stored = states.get(plan)?.committed ?? 0;
+    const isForgotten = stored === 0 && operation === 'delete';
+    if (stored !== revision && !isForgotten) suspects.add(plan);
+  }
+  return { ...bounds, chain, suspects: [...suspects].sort() };
+}

@@ -1,0 +1,74 @@
+/**
+ * Notices lost writes without anybody asking. A history consumer checks when it starts, and then at intervals. It stores
+ * the result in Redis, where the pipeline and the metrics read it.
+ *
+ * Normally, a check reads only the commits since the last one. A Redis that comes back older also has an older result,
+ * so the next check covers what it has lost, even if every process has restarted. A check changes nothing else, so any
+ * number of processes can make one, and die at any moment.
+ */
+import type { Engines } from '../../engines.ts';
+import { delay } from '../../lib/delay.ts';
+import { toReason } from '../../lib/error-reason.ts';
+import { failpoint } from '../../lib/failpoint.ts';
+import type { Logger } from '../../lib/log.ts';
+import { readLossCheck, writeLossCheck } from '../../store/lost-writes.ts';
+import { findLosses, type Loss } from './find-losses.ts';
+import { type Bounds, followChain, readCompleteBounds, surveyHistory } from './survey.ts';
+
+const minPauseMs = 2_000;
+const maxRetryMs = 30_000;
+/** While a loss is open, each check reads the whole chain. It then pauses this many times as long as that took. */
+const pauseFactor = 5;
+
+interface WatchDeps extends Engines {
+  readonly logger: Logger;
+  readonly antiEntropyMs: number;
+}
+
+/** Runs until the signal is aborted. */
+export async function watchLosses(deps: WatchDeps, signal: AbortSignal): Promise<void> {
+  const { logger, antiEntropyMs } = deps;
+  while (!signal.aborted) {
+    let pauseMs = Math.min(antiEntropyMs, maxRetryMs);
+    try {
+      const busyMs = await failpoint('history.losses', () => check(deps, signal));
+      pauseMs = Math.max(antiEntropyMs, busyMs * pauseFactor);
+    } catch (error) {
+      if (!signal.aborted) logger.info({ reason: toReason(error) }, 'check for lost writes postponed');
+    }
+    await delay(Math.max(pauseMs, minPauseMs), signal);
+  }
+}
+
+/** Returns how long it has kept the engines busy. */
+async function check(deps: WatchDeps, signal: AbortSignal): Promise<number> {
+  const { store, logger } = deps;
+  const bounds = await readCompleteBounds(deps, signal);
+  const former = await readLossCheck(store);
+  const startedMs = performance.now();
+  const plans = await countLostPlans(deps, bounds, signal);
+  if (plans !== former.plans || bounds.head !== former.head)
+    await writeLossCheck(store, { plans, head: bounds.head });
+  if (plans > former.plans) logger.error({ plans }, 'plans have lost writes');
+  return performance.now() - startedMs;
+}
+
+/** Returns the number of plans with a proven loss that is still open. Throws `Failure`. */
+export async function countLostPlans(engines: Engines, bounds: Bounds, signal: AbortSignal): Promise<number> {
+  const former = await readLossCheck(engines.store);
+  if (former.plans === 0) {
+    let hasSkips = false;
+    const chain = await followChain(engines, bounds, former.head, signal, (_, isOnChain) => {
+      hasSkips ||= !isOnChain;
+    });
+    if (!hasSkips && chain.gapCount === 0 && chain.reached >= former.head) return 0;
+  }
+  let plans = 0;
+  for await (const losses of findLosses(engines, await surveyHistory(engines, bounds, signal), signal))
+    plans += countProven(losses);
+  return plans;
+}
+
+/** Counts plans, of which each may have several losses. */
+export const countProven = (losses: readonly Loss[]): number =>
+  new Set(losses.filter(({ isProven }) => isProven).map(({ document }) => document.plan)).size;

@@ -1,0 +1,40 @@
+/** What Redis stores about the writes that it has lost. `src/maintenance/losses/` finds them. */
+import { Failure } from '../lib/failure.ts';
+import type { Store } from './connection.ts';
+import { mapRedisErrors } from './errors.ts';
+import { setNotes } from './indexing/notes.ts';
+import { call } from './library.ts';
+
+export interface LossCheck {
+  /** The number of plans with a loss that is neither recovered nor accepted. */
+  readonly plans: number;
+  /** The store's head at that check; 0 before the first one. */
+  readonly head: number;
+}
+
+/** Throws `Failure('unavailable')`. */
+export async function readLossCheck({ redis, names }: Store): Promise<LossCheck> {
+  const { plans = 0, head = 0 } = await mapRedisErrors(redis.hgetall(names.key('gauges:losses')));
+  return { plans: Number(plans), head: Number(head) };
+}
+
+/** Throws `Failure('unavailable')`. */
+export function writeLossCheck(store: Store, check: Partial<LossCheck>): Promise<void> {
+  return mapRedisErrors(setNotes(store, 'gauges:losses', check));
+}
+
+/**
+ * Commits a plan as it is, with a reason: as a repair, or as a deletion for `org` if there is no such plan. Returns the new
+ * revision; undefined if the plan no longer has the revision `stored`. Throws `Failure('unavailable')`.
+ */
+export async function confirmPlan(
+  store: Store,
+  { plan, stored, org, reason }: Readonly<Record<'plan' | 'stored' | 'org' | 'reason', string>>,
+): Promise<string | undefined> {
+  const answer = await mapRedisErrors(
+    call(store, 'confirm_plan', plan, stored, org, reason, store.streamBytes),
+  );
+  if (answer === 'full')
+    throw new Failure('unavailable', 'The stream of changes is full. Run the same command again later.');
+  return String(answer) || undefined;
+}
