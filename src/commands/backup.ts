@@ -15,7 +15,8 @@ export const backup = defineCommand(
     purpose:
       'Writes a point-in-time backup of the store to a folder: plans, history, market declarations, drug lists, ' +
       'idempotency keys, dead letters, and the change feed. Writes can continue while it runs. If the folder has an earlier ' +
-      'backup, this one replaces it and adds only the new history. See docs/operate/backup.md.',
+      'backup, this one replaces it and adds only the history that is missing or damaged. It refuses if the folder has ' +
+      'writes that the store has lost. See docs/operate/backup.md.',
     operands: [['DIR', 'The folder. It is created if necessary.']],
     exitCodes:
       '0 success, 1 the folder or the store cannot be used, 2 invalid options, 3 an engine is unreachable, 130 interrupted.',

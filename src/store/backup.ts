@@ -93,6 +93,12 @@ export async function readChanges(store: Store, position: number): Promise<Chang
   return { records: records.flat(), reached: Number(reached) };
 }
 
+/** Whether the stream has this revision. Throws `Failure('unavailable')`. */
+export async function hasChange({ redis, names }: Store, revision: number): Promise<boolean> {
+  const id = `${revision}-0`;
+  return (await patiently(() => redis.xrange(names.changes, id, id))).length > 0;
+}
+
 /** Reads the next existing plans by revision, up to `upTo`; undefined at the end. Throws `Failure('unavailable')`. */
 export async function readPlans(
   store: Store,

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import type { Engines } from '../../engines.ts';
-import type { Search } from '../../es/client.ts';
 import { refreshHistory } from '../../es/history-index.ts';
-import { scan } from '../../es/stored-documents.ts';
+import { readHighestRevision } from '../../es/history-links.ts';
 import { failpoint } from '../../lib/failpoint.ts';
+import { toShellWord } from '../../lib/shell-word.ts';
 import { withLease } from '../../lib/with-lease.ts';
 import {
   type ChangePage,
@@ -24,15 +24,11 @@ import { mapRedisErrors } from '../../store/errors.ts';
 import { readHead } from '../../store/feed/exports.ts';
 import { readBirth, readStoreId } from '../../store/identity.ts';
 import { takeLease } from '../../store/indexing/changes.ts';
-import {
-  BackupError,
-  type BackupFile,
-  isPresent,
-  type Manifest,
-  readManifest,
-  writeManifest,
-  writeRecords,
-} from './folder.ts';
+import { program } from '../../terminal/program.ts';
+import { BackupError, type Manifest, readManifest, writeManifest, writeRecords } from './folder.ts';
+import { adviseNewFolder, type Former, readFormer } from './former.ts';
+import { extendHistory } from './history-files.ts';
+import { findLostWrite } from './newer-folder.ts';
 
 /*
  * A backup is the state of a store at one position of its stream of changes, although others write meanwhile. It has
@@ -42,10 +38,11 @@ import {
  *   that changes then is in the backup all the same;
  * - idempotency keys, dead letters, market declarations and drug data, read at the end;
  * - the history up to the first position, which is complete: the stream drops a change only when the history has it.
+ *   The history's later revisions are included if the store has lost them.
  *
  * A restore writes plans and changes again in the order in which they were read.
  *
- * The history never changes, so a backup adds only what the folder lacks. The rest is written anew.
+ * A revision never changes, so a backup adds only the history that the folder lacks. The rest is written anew.
  */
 
 /** A line in the file of a store. That of a history has the documents of the index. */
@@ -55,8 +52,6 @@ export type BackupRecord = PlanRecord | ChangeRecord | KeyRecord | LetterRecord 
 export type OnProgress = (records: number) => void;
 
 const leaseMs = 10_000;
-/** A page of the history is held in memory, and a plan can have 1 MB. */
-const pageRevisions = 20;
 
 /** Writes a backup to a folder, which may have an earlier one of the same store. Throws `Failure`. */
 export async function backup(
@@ -75,7 +70,7 @@ export async function backup(
   const take = (ms: number) => mapRedisErrors(takeLease(store, 'backup', holder, ms));
   let written: Manifest | undefined;
   await withLease({ take, leaseMs }, signal, async (held) => {
-    written = await write(engines, id, folder, counting(held, onProgress));
+    written = await write(engines, id, folder, counting(held, onProgress), held);
   });
   if (written === undefined)
     throw new BackupError('Another backup of this store is running. Wait for it to finish.');
@@ -98,36 +93,64 @@ export function counting(signal: AbortSignal, onProgress: OnProgress): Counted {
   };
 }
 
-async function write(engines: Engines, id: string, folder: string, counted: Counted): Promise<Manifest> {
-  const former = await readManifest(folder);
-  if (former !== undefined && former.store !== id) {
-    throw new BackupError(`${folder} has a backup of another store (${former.store}). Use another folder.`);
-  }
-  const born = await readBirth(engines.store);
-  if (former !== undefined && former.born !== born) {
+async function write(
+  engines: Engines,
+  id: string,
+  folder: string,
+  counted: Counted,
+  signal: AbortSignal,
+): Promise<Manifest> {
+  const { store, search } = engines;
+  const born = await readBirth(store);
+  const former = await readReplaceable(engines, { store: id, born }, folder, signal);
+  await requireKnownStore(store);
+  await refreshHistory(search);
+  const highest = await readHighestRevision(search);
+  const first = await readFirstChanges(store);
+  const changes = new Set<number>();
+  const readNoting = async function* () {
+    for await (const records of readStore(store, first)) {
+      for (const record of records) if (record.kind === 'change') changes.add(record.revision);
+      yield records;
+    }
+  };
+  const file = await writeRecords(folder, `store-${Date.now()}.jsonl.gz`, counted(readNoting()));
+  const at = new Date().toISOString();
+  const { position } = first;
+  const history = await extendHistory(
+    search,
+    { folder, former, position, changes, highest, counted },
+    signal,
+  );
+  const files = [{ ...file, history: history.covered }, ...history.files];
+  const manifest = { store: id, prefix: store.names.scope, born, position, at, files };
+  return failpoint('backup.complete', () => writeManifest(folder, manifest));
+}
+
+/** Reads the folder's backup, if it has one. Throws `BackupError` if a backup of this store must not replace it. */
+async function readReplaceable(
+  engines: Engines,
+  own: Pick<Manifest, 'store' | 'born'>,
+  folder: string,
+  signal: AbortSignal,
+): Promise<Former | undefined> {
+  const manifest = await readManifest(folder);
+  if (manifest === undefined) return undefined;
+  if (manifest.store !== own.store)
+    throw new BackupError(`${folder} has a backup of another store (${manifest.store}). Use another folder.`);
+  if (manifest.born !== own.born) {
     throw new BackupError(
-      `The store has lost its data since the backup in ${folder}. Restore that backup, or use another folder.`,
+      `The store has lost its data since the backup in ${folder}. Restore that backup, or use another folder. ${adviseNewFolder(folder)}`,
     );
   }
-  await requireKnownStore(engines.store);
-  const first = await readFirstChanges(engines.store);
-  const file = await writeRecords(
-    folder,
-    `store-${Date.now()}.jsonl.gz`,
-    counted(readStore(engines.store, first)),
+  const former = await readFormer(folder, manifest, signal);
+  const { position } = await readFirstChanges(engines.store);
+  const lost = await findLostWrite(engines, former, position, signal);
+  if (lost === undefined) return former;
+  throw new BackupError(
+    `No backup was made, because ${folder} has writes that the store has lost, such as revision ${lost.revision} of ${lost.plan}. ` +
+      `To get them back, run ${program} restore ${toShellWord(folder)} --history, and then ${program} recover --write. ${adviseNewFolder(folder)}`,
   );
-  const at = new Date().toISOString();
-  const history = await extendHistory(engines.search, folder, former?.files ?? [], first.position, counted);
-  const { position } = first;
-  const manifest = {
-    store: id,
-    prefix: engines.store.names.scope,
-    born,
-    position,
-    at,
-    files: [file, ...history],
-  };
-  return failpoint('backup.complete', () => writeManifest(folder, manifest));
 }
 
 type First = ChangePage & { readonly position: number };
@@ -173,38 +196,4 @@ export async function* readStore(store: Store, first: First): AsyncGenerator<rea
   yield* readIdempotencyKeys(store, reached);
   yield* readLetters(store);
   yield* readMarkets(store);
-}
-
-/** Adds the revisions up to a position that the files lack. Returns all files of the history. */
-async function extendHistory(
-  search: Search,
-  folder: string,
-  files: readonly BackupFile[],
-  upTo: number,
-  counted: Counted,
-): Promise<readonly BackupFile[]> {
-  const known = files.filter(({ name }) => name.startsWith('history-'));
-  const isComplete = (await Promise.all(known.map((file) => isPresent(folder, file)))).every(Boolean);
-  const kept = isComplete ? known : [];
-  // The name of a file has its last position.
-  const after = Math.max(0, ...kept.map(({ name }) => Number(/\d+/.exec(name)?.[0])));
-  if (after >= upTo) return kept;
-  await refreshHistory(search);
-  const range = { range: { revision: { gt: after, lte: upTo } } };
-  const revisions = async function* () {
-    let missing: number | undefined;
-    for await (const { documents, total } of scan(
-      search,
-      search.names.history,
-      range,
-      ['*'],
-      pageRevisions,
-    )) {
-      missing = (missing ?? total) - documents.length;
-      yield documents.map(({ source }) => source);
-    }
-    // A page is skipped if its answer was lost and the client has asked again.
-    if (missing) throw new BackupError('Elasticsearch did not return all revisions. Try again.');
-  };
-  return [...kept, await writeRecords(folder, `history-${upTo}.jsonl.gz`, counted(revisions()))];
 }

@@ -26,6 +26,19 @@ export interface BackupFile {
   readonly name: string;
   readonly bytes: number;
   readonly sha256: string;
+  /**
+   * Only for the store's file, which is the first. Versions up to 1.2.0 ignore it there, and drop it with their next backup.
+   * They would refuse a new property of the manifest itself.
+   */
+  readonly history?: Covered;
+}
+
+/** What the files of the history have. */
+export interface Covered {
+  /** Of the revision numbers that the index had for them. */
+  readonly digest: string;
+  /** The number of their revisions, including those that the index no longer had. */
+  readonly count: number;
 }
 
 export interface Manifest {
@@ -159,18 +172,27 @@ async function flush(path: string): Promise<void> {
 export async function verifyFiles(folder: string, { files }: Manifest, signal: AbortSignal): Promise<void> {
   const damaged: string[] = [];
   for (const file of files) {
-    const hash = createHash('sha256');
-    try {
-      for await (const chunk of createReadStream(join(folder, file.name), { signal })) hash.update(chunk);
-    } catch (error) {
-      signal.throwIfAborted();
-      damaged.push(`${file.name} (${error instanceof Error ? error.message : error})`);
-      continue;
-    }
-    if (hash.digest('hex') !== file.sha256) damaged.push(file.name);
+    const damage = await findDamage(folder, file, signal);
+    if (damage !== undefined) damaged.push(damage);
   }
   if (damaged.length === 0) return;
   throw new BackupError(`Damaged files in ${folder}: ${damaged.join(', ')}. Use another backup.`);
+}
+
+/** Names a file that is missing or damaged. Returns undefined if it is intact. */
+export async function findDamage(
+  folder: string,
+  file: BackupFile,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const hash = createHash('sha256');
+  try {
+    for await (const chunk of createReadStream(join(folder, file.name), { signal })) hash.update(chunk);
+  } catch (error) {
+    signal.throwIfAborted();
+    return `${file.name} (${error instanceof Error ? error.message : error})`;
+  }
+  return hash.digest('hex') === file.sha256 ? undefined : file.name;
 }
 
 /** Yields the records of a file, in pages of about `pageBytes`. */

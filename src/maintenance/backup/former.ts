@@ -1,0 +1,50 @@
+/** Reads the backup that a folder already has, so that the next one is no worse. */
+import { join } from 'node:path';
+import type { HistoryDocument } from '../../es/history-index.ts';
+import { toShellWord } from '../../lib/shell-word.ts';
+import type { ChangeRecord, PlanRecord } from '../../store/backup.ts';
+import { program } from '../../terminal/program.ts';
+import { type BackupFile, findDamage, type Manifest, readRecords } from './folder.ts';
+
+export interface Former {
+  readonly folder: string;
+  readonly manifest: Manifest;
+  /** The files whose checksums are right. */
+  readonly intact: readonly BackupFile[];
+  /** The revisions that were still in the stream, oldest first. Only the store's file has them. */
+  readonly changes: readonly number[];
+}
+
+export async function readFormer(folder: string, manifest: Manifest, signal: AbortSignal): Promise<Former> {
+  const intact: BackupFile[] = [];
+  for (const file of manifest.files)
+    if ((await findDamage(folder, file, signal)) === undefined) intact.push(file);
+  const changes: number[] = [];
+  for await (const page of readRevisions({ folder, intact }, 'store', signal))
+    for (const { revision } of page) if (revision > manifest.position) changes.push(revision);
+  return { folder, manifest, intact, changes };
+}
+
+type Line = PlanRecord | ChangeRecord | (HistoryDocument & { kind?: undefined }) | { kind: 'other' };
+
+/** Yields the revisions in the intact files of one kind. A plan without its change becomes an unlinked revision. */
+export async function* readRevisions(
+  { folder, intact }: Pick<Former, 'folder' | 'intact'>,
+  kind: 'store' | 'history',
+  signal: AbortSignal,
+): AsyncGenerator<HistoryDocument[]> {
+  for (const { name } of intact.filter((file) => file.name.startsWith(kind))) {
+    for await (const lines of readRecords(join(folder, name))) {
+      signal.throwIfAborted();
+      // The checksum shows that `backup` has written the file.
+      yield (lines as readonly Line[])
+        .filter((line) => 'revision' in line)
+        .map(({ kind: _, ...line }) => ({ operation: 'replace', previous: line.revision - 1, ...line }));
+    }
+  }
+}
+
+export function adviseNewFolder(folder: string): string {
+  const minute = new Date().toISOString().slice(0, 16).replace(':', '');
+  return `To back up to a new folder, run: ${program} backup ${toShellWord(`${folder}-${minute}`)}`;
+}

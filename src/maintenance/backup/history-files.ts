@@ -1,0 +1,117 @@
+/**
+ * Adds to a folder the revisions that it lacks.
+ *
+ * Normally, those are the ones after the former backup's position. But the history can also gain older revisions, by a
+ * restore, and a file can be damaged. So each backup notes a digest of the revisions that it has covered. If the next one
+ * finds others, it reads the folder to see which are missing.
+ */
+import { createHash } from 'node:crypto';
+import type { Search } from '../../es/client.ts';
+import { refreshHistory } from '../../es/history-index.ts';
+import { readCommits } from '../../es/history-links.ts';
+import { scan } from '../../es/stored-documents.ts';
+import { inGroups } from '../../lib/groups.ts';
+import { BackupError, type BackupFile, type Covered, writeRecords } from './folder.ts';
+import { adviseNewFolder, type Former, readRevisions } from './former.ts';
+
+/** A page of the history is held in memory, and a plan can have 1 MB. */
+const pageRevisions = 20;
+/** Elasticsearch accepts 65,536 terms in a query. */
+const queryRevisions = 10_000;
+
+interface Target {
+  readonly folder: string;
+  readonly former: Former | undefined;
+  /** The position before the first change in the new file of the store. */
+  readonly position: number;
+  /** The changes in that file. */
+  readonly changes: ReadonlySet<number>;
+  /** The history's highest revision before the store was read. Above the position, it can have lost writes. */
+  readonly highest: number;
+  counted(pages: AsyncIterable<readonly unknown[]>): AsyncIterable<readonly unknown[]>;
+}
+
+/** Returns all files of the history, and what they cover. Throws `Failure`. */
+export async function extendHistory(
+  search: Search,
+  { folder, former, position, changes, highest, counted }: Target,
+  signal: AbortSignal,
+): Promise<{ readonly files: readonly BackupFile[]; readonly covered: Covered }> {
+  await refreshHistory(search);
+  const wanted: number[] = [];
+  for await (const commits of readCommits(search, 0, Math.max(position, highest))) {
+    signal.throwIfAborted();
+    for (const { revision } of commits) if (!changes.has(revision)) wanted.push(revision);
+  }
+  const { missing, keptCount } = former
+    ? await findMissing(former, wanted, signal)
+    : { missing: wanted, keptCount: 0 };
+  // The former file of the store is about to be removed. Both engines may have lost some of its changes.
+  const orphans = new Set(former?.changes.filter((revision) => !changes.has(revision)));
+  for (const revision of wanted) orphans.delete(revision);
+
+  const kept = former?.intact.filter(isOfHistory) ?? [];
+  const covered = { digest: toDigest(wanted), count: keptCount + missing.length + orphans.size };
+  if (missing.length + orphans.size === 0) return { files: kept, covered };
+  const readAll = async function* () {
+    for (const revisions of inGroups(missing, queryRevisions)) yield* readDocuments(search, revisions);
+    if (former === undefined || orphans.size === 0) return;
+    for await (const page of readRevisions(former, 'store', signal))
+      yield page.filter(({ revision }) => orphans.has(revision));
+  };
+  const file = await writeRecords(folder, chooseName(former, position), counted(readAll()));
+  return { files: [...kept, file], covered };
+}
+
+const isOfHistory = ({ name }: BackupFile): boolean => name.startsWith('history-');
+
+const toDigest = (revisions: readonly number[]): string =>
+  createHash('sha256').update(new Float64Array(revisions)).digest('hex');
+
+/** Also counts the revisions of the intact files. Throws `BackupError` if a damaged file cannot be replaced. */
+async function findMissing(former: Former, wanted: readonly number[], signal: AbortSignal) {
+  const { files, position } = former.manifest;
+  const covered = files[0]?.history;
+  const damaged = files.filter((file) => isOfHistory(file) && !former.intact.includes(file));
+  const isOld = (revision: number) => revision <= position;
+  if (damaged.length === 0 && covered?.digest === toDigest(wanted.filter(isOld)))
+    return { missing: wanted.filter((revision) => !isOld(revision)), keptCount: covered.count };
+
+  const lacking = new Set(wanted);
+  let keptCount = 0;
+  for await (const page of readRevisions(former, 'history', signal)) {
+    for (const { revision } of page) lacking.delete(revision);
+    keptCount += page.length;
+  }
+  const missing = [...lacking];
+  if (damaged.length > 0 && keptCount + missing.filter(isOld).length < (covered?.count ?? 0)) {
+    throw new BackupError(
+      `Damaged files in ${former.folder}: ${damaged.map(({ name }) => name).join(', ')}. The history may no longer have ` +
+        `all of their revisions, so no backup was made. Replace them from a copy. ${adviseNewFolder(former.folder)}`,
+    );
+  }
+  return { missing, keptCount };
+}
+
+/**
+ * Returns a name that the former backup does not use. Earlier versions continue after the highest number in a name, so
+ * it is the nearest one that is not above the position, or else far below any revision.
+ */
+function chooseName(former: Former | undefined, position: number): string {
+  const step = position === 0 ? 1 : -1;
+  for (let number = position; ; number += step) {
+    const name = `history-${number}.jsonl.gz`;
+    if (!former?.manifest.files.some((file) => file.name === name)) return name;
+  }
+}
+
+async function* readDocuments(search: Search, revisions: readonly number[]) {
+  const query = { terms: { revision: [...revisions] } };
+  let missing: number | undefined;
+  for await (const { documents, total } of scan(search, search.names.history, query, ['*'], pageRevisions)) {
+    missing = (missing ?? total) - documents.length;
+    yield documents.map(({ source }) => source);
+  }
+  // A page is skipped if its answer was lost and the client has asked again.
+  if (missing) throw new BackupError('Elasticsearch did not return all revisions. Try again.');
+}
