@@ -42,6 +42,12 @@ export async function finishImports(org: Org) {
   if (org.interrupted.has('market')) await importMarket(org);
 }
 
+/** Edits, creates, and deletes plans, without reading the history. */
+export async function writeSome(org: Org) {
+  await edit(org);
+  await transact(org);
+}
+
 const listIds = ({ state }: Org) => [...state.keys()].sort();
 
 /** Edits a plan once or twice in one change set. */

@@ -1,21 +1,25 @@
 /** What happens to a whole store, and what its operator then does as docs/operate/backup.md says. */
 import { expect } from 'bun:test';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { audit } from '../../src/commands/audit.ts';
 import { backup, restore } from '../../src/commands/backup.ts';
 import { erase } from '../../src/commands/erase.ts';
 import { recover } from '../../src/commands/recover.ts';
 import { deleteIndices, rejectIndexContent } from '../support/indices.ts';
+import { waitMs } from '../support/own-planbase.ts';
 import { admin } from '../support/pipeline.ts';
-import { call } from '../support/planbase.ts';
-import { act } from './actions.ts';
+import { call, until } from '../support/planbase.ts';
+import { takeSnapshot } from '../support/redis.ts';
+import { act, writeSome } from './actions.ts';
 import { importJson } from './imports.ts';
+import { checkNamed, checkQuiet, type ForEach, noteLoss } from './losses.ts';
 import { isSame, type State } from './model.ts';
 import type { Org } from './org.ts';
 import { makeOwnPlan } from './plans.ts';
 import { check } from './properties.ts';
 import type { Random } from './random.ts';
 import type { DamagedStore } from './store.ts';
-
-type ForEach = (work: (org: Org) => unknown) => Promise<void>;
 
 /** The first three do no damage. */
 export function chooseEvents(random: Random) {
@@ -25,6 +29,7 @@ export function chooseEvents(random: Random) {
     dropDeadLetters,
     restoreRedis,
     recovery,
+    rollBack,
     restoreHistory,
   ]);
   return [age, age, backUp, damage, ...random.shuffle([...others, backUp])];
@@ -45,7 +50,88 @@ async function backUp(store: DamagedStore, forEach: ForEach) {
       links: await readLinks(org),
     };
   });
+  if (store.damagedUpTo < 0) {
+    await checkQuiet(store, forEach);
+    await store.mustRun(backup, store.backupFolder);
+    damageHistoryFile(store.backupFolder);
+  }
   await store.mustRun(backup, store.backupFolder);
+  await checkRestorable(store, forEach, store.backupFolder);
+}
+
+function damageHistoryFile(folder: string) {
+  const path = join(
+    folder,
+    readdirSync(folder).find((name) => name.startsWith('history-')),
+  );
+  writeFileSync(path, readFileSync(path).reverse());
+}
+
+async function checkRestorable(store: DamagedStore, forEach: ForEach, folder: string) {
+  const { code, said } = await store.run(restore, folder, '--check');
+  await forEach((org) => check(org, 'restorable', code === 0, said));
+}
+
+/** Redis comes back older than the last backup. Anti-entropy and people write before the operator does anything. */
+async function rollBack(store: DamagedStore, forEach: ForEach) {
+  const folder = join(store.folder, 'newer');
+  await store.settle();
+  const comeBack = await takeSnapshot(store.stack.redis);
+  await loseWrites(store, forEach, async () => {
+    await store.tick();
+    await store.mustRun(backup, folder);
+    await store.stop();
+    await comeBack();
+    await store.start({ ANTI_ENTROPY_MS: '500' });
+    await until('the index is repaired', waitMs, async () => (await store.run(audit)).code === 0);
+    const { code, said } = await store.run(backup, folder);
+    await forEach((org) => check(org, 'newer', code === 1, said));
+  });
+  await store.mustRun(backup, folder);
+  await checkRestorable(store, forEach, folder);
+}
+
+/** The lost writes get higher revisions than all later ones. The model of an undo compares them, so this comes last. */
+export async function loseWithClockAhead(store: DamagedStore, forEach: ForEach) {
+  const { redis, names } = store.stack.redis.store;
+  const folder = join(store.folder, 'last');
+  await store.mustRun(backup, folder);
+  // This is what Redis keeps of a clock that was an hour ahead for a moment.
+  await redis.hincrby(names.state, 'number', 3_600_000_000);
+  await loseWrites(store, forEach, async () => {
+    await store.stop();
+    await redis.flushall();
+    await store.mustRun(restore, folder);
+    await store.start();
+  });
+}
+
+/** People write, `lose` takes that back, and they write again. The operator then recovers, and accepts the rest. */
+async function loseWrites(store: DamagedStore, forEach: ForEach, lose: () => Promise<void>) {
+  const before = new Map();
+  await forEach(async (org) => {
+    const kept = { required: new Set(org.required), deletions: new Map(org.deletions) };
+    await writeSome(org);
+    await writeSome(org);
+    before.set(org, { ...kept, confirmed: org.state });
+  });
+  await lose();
+  await endDamage(store, forEach);
+  const written = new Map<Org, State>();
+  await forEach(async (org) => {
+    const { required, deletions, confirmed } = before.get(org);
+    org.log.push('Redis has lost those writes.');
+    org.required = required;
+    loseDeletions(org, 'redis', deletions);
+    noteLoss(org, confirmed);
+    const { head } = org;
+    await writeSome(org);
+    written.set(org, new Map([...org.state].filter(([, { revision }]) => revision > head)));
+  });
+  await runRecover(store, forEach, written);
+  await store.mustRun(recover, '--accept');
+  await checkQuiet(store, forEach);
+  await endDamage(store, forEach);
 }
 
 async function readLinks(org: Org) {
@@ -202,6 +288,7 @@ async function recoverWithoutBackup(store: DamagedStore, forEach: ForEach) {
   await runRecover(store, forEach, lost);
 }
 
+/** @param lost the plans that each organization must have afterward */
 async function runRecover(store: DamagedStore, forEach: ForEach, lost: ReadonlyMap<Org, State>) {
   const { code, said } = await store.run(recover, '--write');
   expect(code, said).toBeLessThan(2);
@@ -214,6 +301,7 @@ async function runRecover(store: DamagedStore, forEach: ForEach, lost: ReadonlyM
         .map((line) => `  > ${line}`),
     );
     const writes = await org.observe();
+    checkNamed(org, { code, said });
     // To an interrupted import, these are later edits like any others.
     for (const job of org.interrupted.values())
       for (const { id, after } of writes)

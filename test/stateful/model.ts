@@ -52,7 +52,7 @@ export function invert({ writes }: ChangeSet, id: string, present: Plan | undefi
 }
 
 /** Lists are single values, because the actions change all of a plan's rates together. */
-function revert(before, after, present) {
+export function revert(before, after, present) {
   if (isSame(before, after) || isSame(before, present)) return present;
   if (isSame(after, present)) return before;
   if (![before, after, present].every((each) => each?.constructor === Object)) return conflict;

@@ -29,6 +29,8 @@ export class Org implements AsyncDisposable {
   head = 0;
   /** What was true at the last backup. */
   backedUp;
+  /** The writes that Redis has just lost, each with the versions that its plan has had since. */
+  lostWrites = [];
 
   static async open(store: DamagedStore, seed: number) {
     const org = new Org(store, seed);
@@ -93,6 +95,7 @@ export class Org implements AsyncDisposable {
     [this.state, this.head] = [state, Number(response.headers.get('change-token'))];
     for (const { id, before, after } of writes)
       this.log.push(`  ${id}: ${describePlan(before?.plan)} → ${describePlan(after?.plan)}`);
+    for (const { id, versionsSince } of this.lostWrites) versionsSince.push(state.get(id)?.plan);
     return writes;
   }
 

@@ -7,6 +7,11 @@ export const properties = {
   edits: 'edits survive CMS imports without --overwrite',
   erased: 'no route returns erased text',
   recover: 'recover brings back lost writes, and revives no deliberate deletion',
+  named:
+    'after recover --write, each confirmed write is in the store, was replaced by someone who saw it, or is named',
+  quiet: 'without damage, and after recover --accept, nothing is named',
+  restorable: 'after a backup that exits with 0, restore --check passes',
+  newer: 'a backup never replaces writes that the store has lost',
   credits: 'tax credits are right or absent',
   edition: 'an edition equals one committed state',
   links: 'a backup and a restore keep every link',

@@ -8,7 +8,7 @@ import { beforeAll, expect, test } from 'bun:test';
 import { Turns } from '../../src/limits/turns.ts';
 import { act, finishImports } from './actions.ts';
 import { captureOutput } from './commands.ts';
-import { chooseEvents } from './events.ts';
+import { chooseEvents, loseWithClockAhead } from './events.ts';
 import { Org } from './org.ts';
 import { properties, results } from './properties.ts';
 import { Random } from './random.ts';
@@ -37,6 +37,7 @@ async function runStore(number: number, own: readonly number[]) {
     await forEach(act);
   }
   await forEach(finishImports);
+  await loseWithClockAhead(store, forEach);
 }
 
 beforeAll(

@@ -42,9 +42,9 @@ export class DamagedStore implements AsyncDisposable {
     return this.#roles[0].url;
   }
 
-  async start() {
+  async start(more = {}) {
     const roles = ['api', 'relay', 'search-consumer', 'history-consumer'] as const;
-    this.#roles = await Promise.all(roles.map((role) => this.stack.start(role)));
+    this.#roles = await Promise.all(roles.map((role) => this.stack.start(role, more)));
   }
 
   async stop() {

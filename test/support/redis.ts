@@ -74,3 +74,17 @@ export async function runRedis(
     },
   };
 }
+
+/** Returns a function that brings all keys back as they are now, as a snapshot of the disk does. */
+export async function takeSnapshot({ store: { redis } }: OwnRedis): Promise<() => Promise<void>> {
+  const copyAll = (from: number, to: number) =>
+    redis.eval(
+      `redis.call('SELECT', ${to})
+       redis.call('FLUSHDB')
+       redis.call('SELECT', ${from})
+       for _, key in ipairs(redis.call('KEYS', '*')) do redis.call('COPY', key, key, 'DB', ${to}) end`,
+      0,
+    );
+  await copyAll(0, 1);
+  return async () => void (await copyAll(1, 0));
+}
