@@ -6,12 +6,13 @@ import {
   listChangeSets,
   listRevisions,
   listWrites,
+  readEach,
   type Send,
   type Written,
 } from './history.ts';
 import { withoutLost } from './lost.ts';
 import { isUndo, isUndoOf } from './names.ts';
-import { listEdits } from './trails.ts';
+import { listEdits, toChangeId } from './trails.ts';
 
 export interface Listed {
   /** The ID of the change set, or the revision of a single write. */
@@ -70,7 +71,7 @@ export async function readUndone<Change extends Listed>(
   const [from] = changes.map(({ at }) => at).sort();
   const listed = from === undefined ? [] : (await listUndos(send, from)).map(toChange);
   const remains = new Map<string, readonly Written[]>();
-  for (const undo of listRelated(listed, changes)) {
+  for (const undo of await listDamaged(send, listRelated(listed, changes))) {
     const writes = await readRemains(send, undo);
     if (writes !== undefined) remains.set(toKey(undo), writes);
   }
@@ -100,13 +101,27 @@ function listRelated(undos: readonly Listed[], changes: readonly Listed[]): List
   return undos.filter((undo) => related.has(undo));
 }
 
+/** Returns the undos that may have lost writes. Redis loses its newest ones, so only the last of each is checked. */
+async function listDamaged(send: Send, undos: readonly Listed[]): Promise<Listed[]> {
+  const damaged: Listed[] = [];
+  for (const [org, own] of groupBy(undos, (undo) => undo.org)) {
+    // A list by change set would wait for the history, and fail while that lags.
+    const lasts = await readEach(own, async ({ id, at }) => {
+      const { items } = await listRevisions(send, { org, from: at, to: toNextMs(at), limit: '1' });
+      return items.filter((write) => toChangeId(write) === id && write.copyOf === undefined);
+    });
+    const intact = new Set((await withoutLost(send, lasts.flat())).map(toChangeId));
+    damaged.push(...own.filter(({ id }) => !intact.has(id)));
+  }
+  return damaged;
+}
+
+const toNextMs = (time: string): string => new Date(Date.parse(time) + 1).toISOString();
+
 /** Returns the writes of an undo that the store still has, or has again; undefined if it has all of them. */
 async function readRemains(send: Send, { id, org, writeCount }: Listed): Promise<Written[] | undefined> {
   const readNewest = async (limit: string, operation?: string) =>
     (await listRevisions(send, { changeSet: id, org, limit, operation })).items;
-  // Redis loses its newest writes. So if the last one is kept, and is no copy, none was ever lost.
-  const [last] = await withoutLost(send, await readNewest('1'));
-  if (last !== undefined && last.copyOf === undefined) return undefined;
   if (writeCount <= maxComparedWrites)
     return listEdits(await withoutLost(send, await listWrites(send, { changeSet: id, org })));
   // A sample stands for a larger undo. It includes a deletion, which `recover` never repeats.
@@ -123,7 +138,7 @@ async function listUndos(send: Send, from: string): Promise<ChangeSet[]> {
     const last = items.findLast((set) => !found.has(toKey(toListed(set))));
     for (const set of items) found.set(toKey(toListed(set)), set);
     if (isComplete || last === undefined) return [...found.values()];
-    to = new Date(Date.parse(last.lastAt) + 1).toISOString();
+    to = toNextMs(last.lastAt);
   }
 }
 
