@@ -2,10 +2,10 @@
 import { expect } from 'bun:test';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { audit } from '../../src/commands/audit.ts';
 import { backup, restore } from '../../src/commands/backup.ts';
 import { erase } from '../../src/commands/erase.ts';
 import { recover } from '../../src/commands/recover.ts';
+import { audit } from '../support/audit.ts';
 import { deleteIndices, rejectIndexContent } from '../support/indices.ts';
 import { waitMs } from '../support/own-planbase.ts';
 import { admin } from '../support/pipeline.ts';
@@ -83,7 +83,12 @@ async function rollBack(store: DamagedStore, forEach: ForEach) {
     await store.stop();
     await comeBack();
     await store.start({ ANTI_ENTROPY_MS: '500' });
-    await until('the index is repaired', waitMs, async () => (await store.run(audit)).code === 0);
+    const target = { url: store.stack.redis.url, names: store.stack.names };
+    await until(
+      'the index is repaired',
+      waitMs,
+      async () => (await audit({ pauseMs: 50 }, target)).findings.length === 0,
+    );
     const { code, said } = await store.run(backup, folder);
     await forEach((org) => check(org, 'newer', code === 1, said));
   });
