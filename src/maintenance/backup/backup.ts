@@ -104,8 +104,10 @@ async function write(
   const born = await readBirth(store);
   const former = await readReplaceable(engines, { store: id, born }, folder, signal);
   await requireKnownStore(store);
-  await refreshHistory(search);
-  const highest = await readHighestRevision(search);
+  const highest = await refreshHistory(search).then(
+    () => readHighestRevision(search),
+    () => undefined,
+  );
   const first = await readFirstChanges(store);
   const changes = new Set<number>();
   const readNoting = async function* () {
@@ -122,7 +124,7 @@ async function write(
     { folder, former, position, changes, highest, counted },
     signal,
   );
-  const files = [{ ...file, history: history.covered }, ...history.files];
+  const files = [{ ...file, ...(history.covered && { history: history.covered }) }, ...history.files];
   const manifest = { store: id, prefix: store.names.scope, born, position, at, files };
   return failpoint('backup.complete', () => writeManifest(folder, manifest));
 }

@@ -26,8 +26,11 @@ interface Target {
   readonly position: number;
   /** The changes in that file. */
   readonly changes: ReadonlySet<number>;
-  /** The history's highest revision before the store was read. Above the position, it can have lost writes. */
-  readonly highest: number;
+  /**
+   * The history's highest revision before the store was read; undefined if Elasticsearch was unavailable. Above the
+   * position, it can have lost writes.
+   */
+  readonly highest: number | undefined;
   counted(pages: AsyncIterable<readonly unknown[]>): AsyncIterable<readonly unknown[]>;
 }
 
@@ -36,21 +39,27 @@ export async function extendHistory(
   search: Search,
   { folder, former, position, changes, highest, counted }: Target,
   signal: AbortSignal,
-): Promise<{ readonly files: readonly BackupFile[]; readonly covered: Covered }> {
+): Promise<{ readonly files: readonly BackupFile[]; readonly covered: Covered | undefined }> {
+  const kept = former?.intact.filter(isOfHistory) ?? [];
+  // The former file of the store is about to be removed. Both engines may have lost some of its changes.
+  const orphans = new Set(former?.changes.filter((revision) => !changes.has(revision)));
+  // As long as no change has left the stream since the former backup, one can be made without Elasticsearch.
+  const isCurrent = position === (former?.manifest.position ?? 0) && orphans.size === 0;
+  const isIntact = former?.intact.length === former?.manifest.files.length;
+  if (highest === undefined && isCurrent && isIntact)
+    return { files: kept, covered: former?.manifest.files[0]?.history };
+
   await refreshHistory(search);
   const wanted: number[] = [];
-  for await (const commits of readCommits(search, 0, Math.max(position, highest))) {
+  for await (const commits of readCommits(search, 0, Math.max(position, highest ?? 0))) {
     signal.throwIfAborted();
     for (const { revision } of commits) if (!changes.has(revision)) wanted.push(revision);
   }
   const { missing, keptCount } = former
     ? await findMissing(former, wanted, signal)
     : { missing: wanted, keptCount: 0 };
-  // The former file of the store is about to be removed. Both engines may have lost some of its changes.
-  const orphans = new Set(former?.changes.filter((revision) => !changes.has(revision)));
   for (const revision of wanted) orphans.delete(revision);
 
-  const kept = former?.intact.filter(isOfHistory) ?? [];
   const covered = { digest: toDigest(wanted), count: keptCount + missing.length + orphans.size };
   if (missing.length + orphans.size === 0) return { files: kept, covered };
   const readAll = async function* () {
