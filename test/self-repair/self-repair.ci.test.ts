@@ -121,7 +121,8 @@ test('revisions that only the history has are listed as lost, and written again'
   const lost = [{ ...plan, planType: 'lost' }, newPlan()];
   for (const [i, each] of lost.entries()) {
     const revision = share.version + 1 + i;
-    const written = { ...source, plan: each.objectId, revision, body: JSON.stringify(each) };
+    const links = { previous: revision - 1, base: each.objectId === plan.objectId ? share.version : 0 };
+    const written = { ...source, ...links, plan: each.objectId, revision, body: JSON.stringify(each) };
     await writeDocument(history, { id: `${revision}`, routing: each.objectId, source: written });
   }
   const { code, lines } = await planbase.run('recover');
