@@ -15,6 +15,11 @@ const maxLength = 500;
 export const toHeaderText = (text: string): string =>
   encodeURIComponent([...text.replaceAll(/[\p{Cc}\p{Cs}]/gu, ' ')].slice(0, maxLength).join(''));
 
+export const toAuthorHeaders = ({ reason, onBehalfOf }: ChangeOptions): Record<string, string> => ({
+  ...(reason && { 'change-reason': toHeaderText(reason) }),
+  ...(onBehalfOf && { 'on-behalf-of': toHeaderText(onBehalfOf) }),
+});
+
 /** Puts writes into one change set, and makes reads wait for them. */
 export class ChangeSet {
   readonly id: string;
@@ -23,11 +28,7 @@ export class ChangeSet {
 
   constructor({ id = newId(), reason, onBehalfOf }: ChangeOptions) {
     this.id = id;
-    this.#headers = {
-      'change-set': id,
-      ...(reason && { 'change-reason': toHeaderText(reason) }),
-      ...(onBehalfOf && { 'on-behalf-of': toHeaderText(onBehalfOf) }),
-    };
+    this.#headers = { 'change-set': id, ...toAuthorHeaders({ reason, onBehalfOf }) };
   }
 
   toHeaders(isRead: boolean): Readonly<Record<string, string>> {

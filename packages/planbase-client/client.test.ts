@@ -1,32 +1,7 @@
 import { expect, setSystemTime, test } from 'bun:test';
 import { connect, PlanbaseError, take } from './index.ts';
+import { cut, failure, lost, open, page, problem, silent, stored } from './network.fixture.ts';
 import { toDelayMs } from './retries.ts';
-
-const problem = (status: number, code: string, errors = [], headers = {}) =>
-  Response.json({ type: `urn:planbase:problem:${code}`, title: code, status, errors }, { status, headers });
-const stored = (revision: number, body = {}) =>
-  Response.json(body, { headers: { etag: `W/"${revision}"`, 'change-token': `${revision}` } });
-const lost = () => Promise.reject(new TypeError('lost'));
-const cut = () => new Response('{"ite', { headers: { 'content-type': 'application/json' } });
-const page = () => new Response('<p>', { headers: { 'content-type': 'text/html' } });
-const silent = () => new Promise(() => {});
-
-/** Returns a client whose network gives these answers in turn. */
-function open(answers, options = {}) {
-  const requests: Request[] = [];
-  async function fetch(request: Request) {
-    const answer = answers[requests.push(request) - 1];
-    return typeof answer === 'function' ? answer() : answer;
-  }
-  const planbase = connect({ url: 'http://planbase.invalid/api/', fetch, ...options });
-  return { planbase, requests, sent: (name: string) => requests.map(({ headers }) => headers.get(name)) };
-}
-
-const failure = (call: Promise<unknown>) =>
-  call.then(
-    () => 'no error',
-    (error) => error,
-  );
 
 test.concurrent('a write is repeated with its key and body, and the next one gets another key', async () => {
   const { planbase, requests, sent } = open([lost, cut, stored(7), stored(8)]);
@@ -42,12 +17,16 @@ test.concurrent('a write is repeated with its key and body, and the next one get
 test.concurrent.each([
   ['a refusal', false, [problem(422, 'invalid-body')]],
   ['an outage that the API reports', false, [problem(429, 'too-many-requests'), problem(503, 'unavailable')]],
-  ['a lost answer and a refusal by the commit', false, [lost, problem(412, 'precondition-failed')]],
+  ['a lost answer and an outdated revision', false, [lost, problem(412, 'precondition-failed')]],
   ['a lost answer and a 401', true, [lost, problem(401, 'invalid-token')]],
   ["a lost answer and a proxy's 404", true, [lost, new Response('', { status: 404 })]],
   ['an unknown outcome', true, [problem(503, 'outcome-unknown'), problem(503, 'unavailable')]],
   ["a proxy's timeout", true, [new Response('', { status: 504 }), problem(429, 'too-many-requests')]],
   ['a lost answer and a maintenance page', true, [lost, page()]],
+  ['a lost answer and a refusal that can stop holding', true, [lost, problem(409, 'already-exists')]],
+  ["a proxy's 429 and a refusal", true, [new Response('', { status: 429 }), problem(409, 'already-exists')]],
+  ['a redirect and a refusal', true, [new Response('', { status: 307 }), problem(401, 'invalid-token')]],
+  ["a proxy's success", true, [Response.json({ ok: true })]],
   ['an internal error', true, [problem(500, 'internal')]],
 ])('after %s, mayBeStored is %p', async (_, mayBeStored, answers) => {
   const { planbase, requests } = open(answers, { retries: 1 });
@@ -212,4 +191,73 @@ test('says when the server is too old, or is not the API', async () => {
   await expect(planbase.plans.list({ sort: 'copai' }).next()).rejects.toThrow('sort must be one of');
   await expect(take(planbase.http.GET('/v1/pipeline'))).rejects.toThrow('responded with a web page');
   expect(() => connect({ url: 'planbase.invalid' })).toThrow('must begin with http');
+});
+
+test("http returns a proxy's refusal, and take throws it as a doubt, even after middleware", async () => {
+  const { planbase, sent } = open([new Response('Blocked', { status: 403 })]);
+  planbase.http.use({ onResponse: ({ response }) => new Response(response.body, response) });
+  const result = await planbase.http.POST('/v1/plans', { body: {} });
+  expect(result.error).toBe('Blocked');
+  const [idempotencyKey] = sent('idempotency-key');
+  expect(await failure(take(result))).toMatchObject({ status: 403, mayBeStored: true, idempotencyKey });
+});
+
+test('after a lost answer, a 412 that is not about a revision leaves the doubt', async () => {
+  const { send } = open([lost, problem(412, 'precondition-failed')]).planbase;
+  expect((await failure(send('PUT', '/v1/plans/a', {}, { 'if-none-match': '*' }))).mayBeStored).toBe(true);
+});
+
+test.each([
+  ['are complete', '{"line":1}\n\n{"line":3}\n', 'text', undefined],
+  ['end with an outage', '{"line":1,"status":503}\n', 'text', undefined],
+  ['are cut between two lines', '{"line":1}\n', 'text', true],
+  ['are cut within the token', '{"line":1}\n{"line":3}\n{"tok', 'text', true],
+  ['are parsed as one value', '{"line":1}\n{"line":3}\n', 'json', true],
+])(
+  'an import throws only if it cannot return all results: they %s',
+  async (_, results, parseAs, mayBeStored) => {
+    const { http } = open([
+      new Response(results, { headers: { 'content-type': 'application/x-ndjson' } }),
+    ]).planbase;
+    const error = await failure(
+      http.POST('/v1/imports', { body: '{}\r\n \r\n{}', bodySerializer: String, parseAs }),
+    );
+    expect(error).toEqual(mayBeStored ? expect.objectContaining({ mayBeStored }) : 'no error');
+  },
+);
+
+test('update refuses an edit that only returns a part of a plan', async () => {
+  const update = (edit) =>
+    open([stored(1, { benefits: [{ copay: 5 }] }), stored(2)]).planbase.plans.update('a', edit);
+  await expect(update(() => ({ planName: 'Gold' }))).rejects.toThrow('return a whole plan');
+  expect((await update((plan) => plan.benefits.pop())).plan).toEqual({ benefits: [] });
+  expect((await update((plan) => Object.assign(plan.benefits[0], { copay: 5 }))).revision).toBe(2);
+});
+
+test('a list yields a plan once, and none for an empty list of IDs', async () => {
+  const [a, b] = [{ objectId: 'a' }, { objectId: 'b' }];
+  const { plans } = open([stored(1, { items: [a], cursor: 'next' }), stored(1, { items: [b, a] })]).planbase;
+  expect(await Array.fromAsync(plans.list({ objectId: [] }))).toEqual([]);
+  expect(await Array.fromAsync(plans.list({ state: [] }))).toEqual([a, b]);
+});
+
+test.each([[['2027']], ['2027'], [2027]])('an export takes the year %p', async (planYear) => {
+  const plans = [2026, 2027].map((year) => ({ plan: { objectId: `${year}`, planYear: year } }));
+  const lines = [...plans, { complete: true }].map((value) => `${JSON.stringify(value)}\n`).join('');
+  const { planbase } = open([new Response(lines, { headers: { 'change-token': '1' } }), stored(1)]);
+  expect(await Array.fromAsync(planbase.export({ planYear }))).toEqual([plans[1]]);
+});
+
+test('hits throws if a page is partial', async () => {
+  const { planbase } = open([Response.json({ hits: [], partial: true, reasons: ['timeout'] })]);
+  await expect(planbase.hits({}).next()).rejects.toThrow('incomplete (timeout)');
+});
+
+test('only a page of another origin is told about CORS_ORIGINS', async () => {
+  using _ = { [Symbol.dispose]: () => delete globalThis.location };
+  const search = () => open([lost], { retries: 0 }).planbase.search({});
+  globalThis.location = new URL('https://portal.example');
+  await expect(search()).rejects.toThrow('CORS_ORIGINS has https://portal.example.');
+  globalThis.location = new URL('http://planbase.invalid');
+  await expect(search()).rejects.toThrow(/not responding\.$/);
 });

@@ -1,15 +1,16 @@
-import createClient from 'openapi-fetch';
 import { type ChangeOptions, ChangeSet } from './change.ts';
 import { Changes, type ChangesQuery } from './changes.ts';
 import type { Http, Query, Schemas } from './contract.ts';
 import { take } from './error.ts';
 import { Export, type ExportFilter, storedPlans } from './export.ts';
+import { createHttp } from './http.ts';
+import { type KnownOptions, mergeHeaders, optionNames, pickOptions, toOptionHeaders } from './options.ts';
 import { type Page, type PagedPath, readPages } from './pages.ts';
 import { Plans, type StoredPlan, toKeyHeader, type WriteOptions } from './plans.ts';
 import { classify } from './retries.ts';
+import { type Hit, readHits, type SearchResult } from './search.ts';
 import { type Auth, cacheTokens, type Fetch } from './tokens.ts';
 import { Call, type Settings, type Transport } from './transport.ts';
-import { refuseOldServer } from './wrong-server.ts';
 
 export interface Options extends Settings {
   /** Of the API, without `/v1`. It may have a path. */
@@ -26,62 +27,92 @@ export interface TransactOptions extends WriteOptions, Omit<Schemas['Transaction
 /** Returns a client. It sends nothing before the first call, and needs no closing. */
 export function connect(options: Options): Planbase {
   const { url, auth, fetch = (request) => globalThis.fetch(request), ...settings } = options;
+  return new Planbase(toBaseUrl(url), { ...settings, fetch, getToken: cacheTokens(auth, fetch) });
+}
+
+function toBaseUrl(url: string): string {
   if (!/^https?:\/\/[^?#]+$/i.test(url))
     throw new TypeError('The URL of the API must begin with http:// or https://, and have no query.');
-  return new Planbase(new URL(url).href.replace(/\/$/, ''), {
-    ...settings,
-    fetch,
-    getToken: cacheTokens(auth, fetch),
-  });
+  return new URL(url).href.replace(/\/$/, '');
 }
 
 export class Planbase {
   /** Every operation, through openapi-fetch. It returns a refusal as `error`; `take` throws that instead. */
   readonly http: Http;
   readonly plans: Plans;
+  /** The setting that aborts this client's calls. */
+  readonly signal: AbortSignal | undefined;
   readonly #url: string;
-  readonly #transport: Transport;
+  readonly #transport: Transport & KnownOptions;
   readonly #change: ChangeSet | undefined;
 
   constructor(url: string, transport: Transport, change?: ChangeSet) {
     this.#url = url;
     this.#transport = transport;
     this.#change = change;
-    this.http = createClient({
-      baseUrl: url,
-      signal: transport.signal ?? null,
-      fetch: async (request) => refuseOldServer(request, await this.#send(request)),
-    });
+    this.signal = transport.signal;
+    this.http = createHttp(url, transport.signal, (request, options) => this.#send(request, options));
     this.plans = new Plans(this.http, transport.signal);
   }
 
-  /** Returns a client with other settings, and the same tokens and change set. */
-  with(settings: Settings): Planbase {
-    const headers = { ...this.#transport.headers, ...settings.headers };
-    return new Planbase(this.#url, { ...this.#transport, ...settings, headers }, this.#change);
+  /** Returns a client with other settings. It shares the change set, and the tokens unless it gets an `auth`. */
+  with(options: Partial<Options> & WriteOptions): Planbase {
+    const { url = this.#url, auth, ...settings } = options;
+    const headers = mergeHeaders(this.#transport.headers, settings.headers);
+    const transport = { ...this.#transport, ...settings, headers };
+    if (auth !== undefined) transport.getToken = cacheTokens(auth, transport.fetch);
+    return new Planbase(toBaseUrl(url), transport, this.#change);
   }
 
   /** Returns a client whose writes form one change set, and whose reads and searches see them. */
-  change(options: ChangeOptions = {}): Planbase & { readonly id: string } {
+  change(options: ChangeOptions & Settings = {}): Planbase & { readonly id: string } {
     const change = new ChangeSet(options);
-    return Object.assign(new Planbase(this.#url, this.#transport, change), { id: change.id });
+    // A change that is begun from another one does not inherit its name or its person.
+    const cleared = this.#change && { reason: undefined, onBehalfOf: undefined };
+    const transport = this.with({ ...cleared, ...pickOptions(options) }).#transport;
+    return Object.assign(new Planbase(this.#url, transport, change), { id: change.id });
   }
 
-  quote(body: Schemas['QuoteRequest']): Promise<Schemas['Quote']> {
-    return take(this.http.POST('/v1/quotes', { body }));
+  quote(body: Schemas['QuoteRequest'], settings?: Settings): Promise<Schemas['Quote']>;
+  // The signatures without settings keep these methods usable as callbacks of `map`, which passes an index.
+  quote(body: Schemas['QuoteRequest']): Promise<Schemas['Quote']>;
+  quote(body: Schemas['QuoteRequest'], settings?: Settings): Promise<Schemas['Quote']> {
+    return take(this.http.POST('/v1/quotes', { ...pickOptions(settings), body }));
   }
 
-  search(body: Schemas['SearchRequest']): Promise<Schemas['SearchResult']> {
-    return take(this.http.POST('/v1/search', { body }));
+  search(body: Schemas['SearchRequest'], settings?: Settings): Promise<SearchResult>;
+  search(body: Schemas['SearchRequest']): Promise<SearchResult>;
+  search(body: Schemas['SearchRequest'], settings?: Settings): Promise<SearchResult> {
+    return take(this.http.POST('/v1/search', { ...pickOptions(settings), body }));
   }
 
-  /** Stores all writes, or none. */
+  /** Yields all hits of a search, from one snapshot that lasts five minutes. Throws rather than leave one out. */
+  hits(
+    body: Omit<Schemas['SearchRequest'], 'from' | 'aggs' | 'paged'>,
+    settings?: Settings,
+  ): AsyncGenerator<Hit, void> {
+    return readHits((page) => this.search(page, settings), body);
+  }
+
+  /** Stores all writes, or none. It takes up to 50. */
   transact(
     writes: readonly Schemas['TransactionWrite'][],
-    { isDryRun, idempotencyKey, ...rest }: TransactOptions = {},
+    options: TransactOptions = {},
   ): Promise<Schemas['TransactionResult']> {
-    const params = { query: isDryRun ? { isDryRun } : {}, header: toKeyHeader({ idempotencyKey }) };
-    return take(this.http.POST('/v1/transactions', { params, body: { ...rest, writes: [...writes] } }));
+    const known = pickOptions(options);
+    const { isDryRun, updatesBenchmark } = { ...this.#transport, ...known };
+    // The API judges the other properties, so a misspelled `isDryRun` writes nothing.
+    const others = Object.fromEntries(
+      Object.entries(options).filter(([name]) => !optionNames.includes(name)),
+    );
+    const body = {
+      ...others,
+      ...(updatesBenchmark !== undefined && { updatesBenchmark }),
+      writes: [...writes],
+    };
+    const params = { query: isDryRun ? { isDryRun } : {}, header: toKeyHeader(options) };
+    // The body has that option now, so there is nothing left to refuse.
+    return take(this.http.POST('/v1/transactions', { ...known, updatesBenchmark: false, params, body }));
   }
 
   pages<Path extends PagedPath>(path: Path, query?: Query<Path>): AsyncGenerator<Page<Path>, void> {
@@ -114,10 +145,16 @@ export class Planbase {
     return this.#send(request);
   };
 
-  async #send(request: Request): Promise<Response> {
-    const kind = classify(request.method, request.url.slice(this.#url.length));
-    const headers = { ...this.#transport.headers, ...this.#change?.toHeaders(kind === 'read') };
-    const response = await new Call({ ...this.#transport, headers }, request, kind).send();
+  async #send(request: Request, options: KnownOptions = {}): Promise<Response> {
+    const path = request.url.slice(this.#url.length);
+    const kind = classify(request.method, path);
+    const transport = { ...this.#transport, ...options };
+    const headers = mergeHeaders(
+      transport.headers,
+      this.#change?.toHeaders(kind === 'read'),
+      toOptionHeaders(transport, kind),
+    );
+    const response = await new Call({ ...transport, headers }, request, kind, path).send();
     if (kind !== 'read') this.#change?.noteWrite(response);
     return response;
   }

@@ -47,7 +47,13 @@ export function toError(status: number, body: unknown): PlanbaseError {
   const problem: Problem = body ?? {};
   if (typeof problem.type !== 'string' || !problem.type.startsWith(prefix)) {
     const advice = status < 400 || status === 404 ? ' Check the URL of the API.' : '';
-    return new PlanbaseError('unexpected-response', `The server responded ${status}.${advice}`, { status });
+    // In a browser, a redirect that is not followed has the status 0.
+    const redirect = [0, 301, 302, 303, 307, 308].includes(status)
+      ? ' A write does not follow this redirect.'
+      : '';
+    return new PlanbaseError('unexpected-response', `The server responded ${status}.${advice}${redirect}`, {
+      status,
+    });
   }
   const { type, title, detail = `${title}.`, errors = [] } = problem;
   const faults = errors
@@ -59,10 +65,37 @@ export function toError(status: number, body: unknown): PlanbaseError {
   return new PlanbaseError(code, detail + faults.join(''), { status, problem });
 }
 
+/**
+ * Returns a copy of an error, with `mayBeStored`. Calls share the error of a token's renewal, so each needs its own.
+ *
+ * @param otherCode for anything but a PlanbaseError
+ */
+export function toDoubt(cause: unknown, otherCode: ErrorCode, write?: Request): PlanbaseError {
+  const known = cause instanceof PlanbaseError ? cause : new PlanbaseError(otherCode, String(cause));
+  if (known.mayBeStored) return known;
+  const { code, message, status, problem } = known;
+  const error = new PlanbaseError(code, `The write may have been stored. ${message}`, {
+    status,
+    problem,
+    cause,
+  });
+  error.mayBeStored = true;
+  error.idempotencyKey = write?.headers.get('idempotency-key') ?? undefined;
+  return error;
+}
+
+/** The errors of refusals about which the client knows more than their body says: a doubt, or a wrong URL. */
+export const knownErrors = new WeakMap<Response, PlanbaseError | undefined>();
+
+/** Returns undefined unless the body is JSON. Leaves it for others to read. */
+export function readJson(response: Response): Promise<unknown> {
+  const copy = response.clone();
+  return copy.json().catch(() => undefined);
+}
+
 /** Leaves the body for others to read. */
 export async function readError(response: Response): Promise<PlanbaseError> {
-  const copy = response.clone();
-  return toError(response.status, await copy.json().catch(() => undefined));
+  return knownErrors.get(response) ?? toError(response.status, await readJson(response));
 }
 
 export interface Result<Body> {
@@ -74,7 +107,7 @@ export interface Result<Body> {
 /** Returns the body of a result of `http`. Throws a PlanbaseError if the request was refused. */
 export async function take<Body>(result: Result<Body> | Promise<Result<Body>>): Promise<Body> {
   const { data, error, response } = await result;
-  if (!response.ok) throw toError(response.status, error);
+  if (!response.ok) throw knownErrors.get(response) ?? toError(response.status, error);
   // Only a 204 has none.
   return data as Body;
 }

@@ -1,6 +1,7 @@
 import { readHead, toPosition } from './changes.ts';
 import type { Http, Plan, Query, Schemas } from './contract.ts';
 import { PlanbaseError, take } from './error.ts';
+import { readLines } from './lines.ts';
 import { sleep } from './retries.ts';
 
 export type ExportFilter = Pick<Query<'/v1/exports'>, 'state' | 'planYear'>;
@@ -88,8 +89,9 @@ export class Export<Item extends { readonly plan: Plan }> implements AsyncIterab
     this.#reached = Number(this.since);
   }
 
-  readHead(): Promise<number> {
-    return readHead(this.#http);
+  async readHead(): Promise<number> {
+    const head = await readHead(this.#http);
+    return Number.isNaN(head) ? throwWithoutPosition() : head;
   }
 
   /** Continues after the plans, or after the last call, and ends with exactly this revision. */
@@ -117,6 +119,10 @@ export class Export<Item extends { readonly plan: Plan }> implements AsyncIterab
     if (result.error?.errors?.some(isUnknown)) return await this.#open(from, {});
     const body = await take(result);
     this.since ??= toPosition(result);
+    if (this.since === undefined) {
+      await body?.cancel();
+      throwWithoutPosition();
+    }
     return body ?? new Blob([]).stream();
   }
 
@@ -129,35 +135,17 @@ export class Export<Item extends { readonly plan: Plan }> implements AsyncIterab
   }
 }
 
-const allows = (values: readonly unknown[] | undefined, value: unknown) =>
-  !values?.length || values.includes(value);
-
-const lineFeed = 0x0a;
-
-/** Leaves out blank lines, and a last one that was cut. */
-async function* readLines(body: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const reader = body.getReader();
-  let begun: Uint8Array = new Uint8Array();
-  try {
-    for (let read = await reader.read(); !read.done; read = await reader.read()) {
-      let rest = read.value;
-      for (let end = rest.indexOf(lineFeed); end >= 0; end = rest.indexOf(lineFeed)) {
-        if (begun.length + end > 0) yield join(begun, rest.subarray(0, end));
-        begun = new Uint8Array();
-        rest = rest.subarray(end + 1);
-      }
-      begun = join(begun, rest);
-    }
-  } finally {
-    // Frees the connection if the caller stops early. A broken stream has thrown already.
-    await reader.cancel().catch(() => {});
-  }
+/** Like the API, it takes a year as text, and a single value without a list. */
+function allows(filter: readonly unknown[] | undefined, value: unknown): boolean {
+  const values = [filter ?? []].flat();
+  return values.length === 0 || values.some((each) => each === value || Number(each) === value);
 }
 
-function join(first: Uint8Array, second: Uint8Array): Uint8Array {
-  if (first.length === 0) return second;
-  const joined = new Uint8Array(first.length + second.length);
-  joined.set(first);
-  joined.set(second, first.length);
-  return joined;
+/** Without positions, the export cannot find the plans that changed while it ran. */
+function throwWithoutPosition(): never {
+  throw new PlanbaseError(
+    'unexpected-response',
+    'The response has no Change-Token. Check the URL and any proxy.',
+    { status: 200 },
+  );
 }

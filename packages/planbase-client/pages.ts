@@ -13,6 +13,9 @@ export async function* readPages<Path extends PagedPath>(
   path: Path,
   query: Query<Path> | undefined,
 ): AsyncGenerator<Page<Path>, void> {
+  // A URL cannot have an empty list, so the API would take it for no filter.
+  const { objectId } = Object(query);
+  if (Array.isArray(objectId) && objectId.length === 0) return;
   // The compiler cannot match a path that is a type parameter with its operation.
   const get = http.GET as (path: string, init: object) => Promise<Result<Page<Path>>>;
   for (let next = {}; ; ) {

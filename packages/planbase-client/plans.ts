@@ -1,14 +1,14 @@
+import { isUnknownPath } from './causes.ts';
 import type { Http, Plan, Query, Schemas } from './contract.ts';
-import { PlanbaseError, type Result, take } from './error.ts';
+import { knownErrors, PlanbaseError, type Result, take, toError } from './error.ts';
+import { type CallOptions, pickOptions } from './options.ts';
 import { readPages } from './pages.ts';
 import { sleep, toDelayMs } from './retries.ts';
+import type { Settings } from './transport.ts';
 
 export type StoredPlan = Schemas['PlanAtRevision'];
 
-export interface WriteOptions {
-  /** Default: a new one. Give your own to repeat a write after an error or a restart. */
-  readonly idempotencyKey?: string | undefined;
-}
+export interface WriteOptions extends CallOptions {}
 
 export interface Precondition extends WriteOptions {
   /** The revision that you have read. If the plan has changed since, the write fails with `precondition-failed`. */
@@ -21,10 +21,11 @@ const maxRestarts = 5;
 export const toKeyHeader = ({ idempotencyKey }: WriteOptions) =>
   idempotencyKey === undefined ? {} : { 'Idempotency-Key': idempotencyKey };
 
-function toParams(objectId: string, options: Precondition) {
+function toInit(objectId: string, options: Precondition) {
   if (!Number.isSafeInteger(options?.revision))
     throw new TypeError('Give the revision that you have read, as { revision }.');
-  return { path: { objectId }, header: { 'If-Match': `"${options.revision}"`, ...toKeyHeader(options) } };
+  const header = { 'If-Match': `"${options.revision}"`, ...toKeyHeader(options) };
+  return { ...pickOptions(options), params: { path: { objectId }, header } };
 }
 
 async function takeStored<Body>(
@@ -45,6 +46,26 @@ async function takeStored<Body>(
   throw error;
 }
 
+type Edit = (plan: Plan) => Plan | void | Promise<Plan> | Promise<void>;
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+const contains = (whole: unknown, part: object): boolean =>
+  whole === part || (isObject(whole) && Object.values(whole).some((value) => contains(value, part)));
+
+/** Returns the plan to store. */
+async function applyEdit(plan: Plan, edit: Edit): Promise<Plan> {
+  const before = JSON.stringify(plan);
+  const edited = await edit(plan);
+  if (edited?.objectType === 'plan') return edited;
+  // In JavaScript, an edit in place may return anything, as `(plan) => plan.benefits.pop()` does.
+  if (isObject(edited) && JSON.stringify(plan) === before && !contains(plan, edited))
+    throw new TypeError(
+      'The edit must change the plan, or return a whole plan. Use patch for a part of one.',
+    );
+  return plan;
+}
+
 export class Plans {
   readonly #http: Http;
   readonly #signal: AbortSignal | undefined;
@@ -55,30 +76,42 @@ export class Plans {
   }
 
   /** Reads the current plan, past all caches. Throws `not-found` if there is none. */
-  async get(objectId: string): Promise<StoredPlan> {
-    return await takeStored(await this.#read(objectId), false);
+  get(objectId: string, settings?: Settings): Promise<StoredPlan>;
+  // The signatures without settings keep these methods usable as callbacks of `map`, which passes an index.
+  get(objectId: string): Promise<StoredPlan>;
+  async get(objectId: string, settings?: Settings): Promise<StoredPlan> {
+    return await takeStored(await this.#read(objectId, settings), false);
   }
 
   /** Like `get`, but returns undefined if there is no such plan. */
-  async find(objectId: string): Promise<StoredPlan | undefined> {
-    const result = await this.#read(objectId);
-    const { type, detail = '' } = result.error ?? {};
+  find(objectId: string, settings?: Settings): Promise<StoredPlan | undefined>;
+  find(objectId: string): Promise<StoredPlan | undefined>;
+  async find(objectId: string, settings?: Settings): Promise<StoredPlan | undefined> {
+    const result = await this.#read(objectId, settings);
+    const error = result.error && toError(result.response.status, result.error);
     // A wrong URL gets a 404, too.
     const isMissing =
-      type === 'urn:planbase:problem:not-found' && !detail.startsWith('There is no operation');
+      error?.code === 'not-found' && !isUnknownPath(error) && !knownErrors.get(result.response);
     return isMissing ? undefined : await takeStored(result, false);
   }
 
-  /** Yields the matching plans of all pages. */
+  /** Yields the matching plans of all pages, each once, even if an edit moves it to a later page. */
   async *list(query: Query<'/v1/plans'> = {}): AsyncGenerator<Schemas['PlanSummary'], void> {
     // The largest pages that the API allows.
     const limit = query.include?.includes('plan') ? 20 : 100;
-    for await (const { items } of readPages(this.#http, '/v1/plans', { limit, ...query })) yield* items;
+    const seen = new Set<string>();
+    for await (const { items } of readPages(this.#http, '/v1/plans', { limit, ...query })) {
+      for (const item of items) {
+        if (seen.has(item.objectId)) continue;
+        seen.add(item.objectId);
+        yield item;
+      }
+    }
   }
 
   async create(plan: Plan, options: WriteOptions = {}): Promise<StoredPlan> {
-    const params = { header: toKeyHeader(options) };
-    const { revision } = await takeStored(await this.#http.POST('/v1/plans', { params, body: plan }));
+    const init = { ...pickOptions(options), params: { header: toKeyHeader(options) }, body: plan };
+    const { revision } = await takeStored(await this.#http.POST('/v1/plans', init));
     return { plan, revision };
   }
 
@@ -86,20 +119,26 @@ export class Plans {
    * Reads a plan, edits it, and stores it. Starts over if someone else was faster, so `edit` may run several times.
    *
    * @param edit changes the plan in place, or returns a new one
+   * @param options with a `revision`, it fails rather than start over
    */
   async update(
     objectId: string,
-    edit: (plan: Plan) => Plan | void | Promise<Plan> | Promise<void>,
+    edit: Edit,
+    options: Partial<Omit<Precondition, 'idempotencyKey'>> = {},
   ): Promise<StoredPlan> {
+    // A repeat would edit the result of the first call, which is another write.
+    if (pickOptions(options).idempotencyKey !== undefined)
+      throw new TypeError('This call has no option idempotencyKey. Use patch instead.');
     for (let restarts = 0; ; restarts++) {
-      const stored = await this.get(objectId);
-      const edited = await edit(stored.plan);
-      // In JavaScript, `(plan) => plan.benefits.pop()` returns something else.
-      const plan = edited?.objectType === 'plan' ? edited : stored.plan;
-      const result = await this.#http.PUT(path, { params: toParams(objectId, stored), body: plan });
-      if (result.response.status !== 412 || restarts === maxRestarts)
+      const stored = await this.get(objectId, options);
+      const plan = await applyEdit(stored.plan, edit);
+      const init = toInit(objectId, { ...options, revision: options.revision ?? stored.revision });
+      const result = await this.#http.PUT(path, { ...init, body: plan });
+      // A proxy may send a 412 of its own after the plan is stored.
+      const isOutdated = result.error?.type === 'urn:planbase:problem:precondition-failed';
+      if (!isOutdated || restarts === maxRestarts || options.revision !== undefined)
         return { ...(await takeStored(result)), plan };
-      await sleep(Math.random() * toDelayMs(restarts), this.#signal);
+      await sleep(Math.random() * toDelayMs(restarts), options.signal ?? this.#signal);
     }
   }
 
@@ -109,16 +148,15 @@ export class Plans {
     patch: Schemas['PartialPlan'],
     options: Precondition,
   ): Promise<{ plan: Plan | undefined; revision: number }> {
-    return await takeStored(
-      await this.#http.PATCH(path, { params: toParams(objectId, options), body: patch }),
-    );
+    return await takeStored(await this.#http.PATCH(path, { ...toInit(objectId, options), body: patch }));
   }
 
   async delete(objectId: string, options: Precondition): Promise<void> {
-    await take(this.#http.DELETE(path, { params: toParams(objectId, options) }));
+    await take(this.#http.DELETE(path, toInit(objectId, options)));
   }
 
-  #read(objectId: string) {
-    return this.#http.GET(path, { params: { path: { objectId }, header: { 'Cache-Control': 'no-cache' } } });
+  #read(objectId: string, settings: Settings | undefined) {
+    const params = { path: { objectId }, header: { 'Cache-Control': 'no-cache' } };
+    return this.#http.GET(path, { ...pickOptions(settings), params });
   }
 }

@@ -5,9 +5,12 @@ export const outageStatuses: readonly number[] = [408, 429, 502, 503, 504];
 /** A `keyed` write takes an idempotency key. A declaration states a result, so it needs none. */
 export type RequestKind = 'read' | 'keyed' | 'declaration' | 'once';
 
+/** Returns `plans` for `/v1/plans/gold`. */
+export const toResource = (path: string): string => path.split(/[/?]/)[2] ?? '';
+
 /** @param path below the API's URL, with its query */
 export function classify(method: string, path: string): RequestKind {
-  const [, , resource = ''] = path.split(/[/?]/);
+  const resource = toResource(path);
   if (['GET', 'HEAD'].includes(method) || ['search', 'quotes', 'group-quotes'].includes(resource))
     return 'read';
   if (['plans', 'transactions'].includes(resource))

@@ -1,3 +1,4 @@
+import { explainCertificate } from './causes.ts';
 import { PlanbaseError } from './error.ts';
 
 export type Fetch = (request: Request) => Promise<Response>;
@@ -93,7 +94,8 @@ export async function requestToken(credentials: ClientCredentials, fetch: Fetch)
   });
   const provider = `The identity provider ${new URL(request.url).origin}`;
   const throwLost = (cause: unknown) => {
-    throw new PlanbaseError('no-token', `${provider} is not responding.`, { cause });
+    const message = explainCertificate(provider, cause) ?? `${provider} is not responding.`;
+    throw new PlanbaseError('no-token', message, { cause });
   };
   const response = await fetch(request).catch(throwLost);
   const { ok, status } = response;

@@ -1,12 +1,22 @@
 /**
  * Sends a request until it has a final response.
  *
- * A write is in doubt once an attempt may have arrived without its outcome coming back. Only a success or a refusal by the
- * commit itself ends the doubt, because the commit looks at the idempotency key first. A 401, for example, proves nothing.
- * A write that stays in doubt always throws, so an error response that is returned means that nothing was stored.
+ * A write is in doubt once an attempt may have arrived without Planbase's own answer coming back. Only Planbase's success,
+ * or its refusal of an outdated revision, ends the doubt. A 401, for example, proves nothing.
+ *
+ * A write that stays in doubt throws if an answer was lost. If a proxy only refused or redirected it, the response is
+ * returned, because programs look at its status, and `take` finds the doubt in `knownErrors`.
  */
-import { type ErrorCode, PlanbaseError, readError } from './error.ts';
-import { newId, outageStatuses, type RequestKind, sleep, toDelayMs } from './retries.ts';
+import {
+  explainCertificate,
+  explainRedirect,
+  explainSilence,
+  isUnknownPath,
+  versionAdvice,
+} from './causes.ts';
+import { type ErrorCode, knownErrors, PlanbaseError, readError, toDoubt, toError } from './error.ts';
+import { ImportResults, isOwnSuccess, refusesAllAttempts } from './own-answer.ts';
+import { newId, outageStatuses, type RequestKind, sleep, toDelayMs, toResource } from './retries.ts';
 import type { Fetch, GetToken } from './tokens.ts';
 import { refuseWebPage } from './wrong-server.ts';
 
@@ -34,26 +44,28 @@ const defaultTimeoutMs = 60_000;
 const maxTimerMs = 2 ** 31 - 1;
 
 const notStarted: readonly ErrorCode[] = ['unavailable', 'stopping'];
-const refusedByCommit: readonly ErrorCode[] = [
-  'precondition-failed',
-  'not-found',
-  'already-exists',
-  'object-owned',
-  'undo-conflict',
-  'patch-test-failed',
-  'patch-not-applicable',
-  'invalid-result',
-];
 
 export class Call {
   readonly #transport: Transport;
   readonly #request: Request;
   readonly #kind: RequestKind;
+  readonly #path: string;
+  readonly #origin: string;
   readonly #endsMs: number;
   #body: ArrayBuffer | null = null;
-  #isInDoubt = false;
+  /** The two reasons for doubt about a write. */
+  #hasLostAnswer = false;
+  #hasProxyAnswer = false;
 
-  constructor(transport: Transport, request: Request, kind: RequestKind) {
+  /** @param path below the API's URL */
+  constructor(
+    transport: Transport,
+    request: Request,
+    kind: RequestKind,
+    path = new URL(request.url).pathname,
+  ) {
+    this.#path = path;
+    this.#origin = new URL(request.url).origin;
     this.#transport = transport;
     this.#request = request;
     this.#kind = kind;
@@ -61,7 +73,7 @@ export class Call {
   }
 
   async send(): Promise<Response> {
-    const { method, headers, signal } = this.#request;
+    const { method, headers } = this.#request;
     const defaults = {
       ...(this.#kind === 'keyed' && { 'idempotency-key': newId() + newId() }),
       ...this.#transport.headers,
@@ -70,26 +82,33 @@ export class Call {
     if (method !== 'GET' && method !== 'HEAD') this.#body = await this.#request.arrayBuffer();
     try {
       const response = await this.#repeat();
-      if (response.ok || !this.#isInDoubt) return response;
-      const error = await readError(response);
-      if (refusedByCommit.includes(error.code)) return response;
-      throw error;
+      if (response.ok) return response;
+      const error = await this.#explain(response);
+      if (refusesAllAttempts(this.#request, this.#path, error)) return response;
+      if (this.#hasLostAnswer) throw error;
+      if (this.#hasProxyAnswer) knownErrors.set(response, this.#toDoubt(error));
+      return response;
     } catch (cause) {
-      if (!this.#isInDoubt) throw cause;
-      // Calls share the error of a token's renewal, so each needs its own.
-      const { code, message, status, problem } =
-        cause instanceof PlanbaseError
-          ? cause
-          : new PlanbaseError(signal.aborted ? 'aborted' : 'no-token', String(cause));
-      const error = new PlanbaseError(code, `The write may have been stored. ${message}`, {
-        status,
-        problem,
-        cause,
-      });
-      error.mayBeStored = true;
-      error.idempotencyKey = headers.get('idempotency-key') ?? undefined;
-      throw error;
+      throw this.#hasLostAnswer || this.#hasProxyAnswer ? this.#toDoubt(cause) : cause;
     }
+  }
+
+  #toDoubt(cause: unknown): PlanbaseError {
+    return toDoubt(cause, this.#request.signal.aborted ? 'aborted' : 'no-token', this.#request);
+  }
+
+  /** Returns the error of a refusal, which names the URL of the API if that is the cause. */
+  async #explain(response: Response): Promise<PlanbaseError> {
+    const { url, headers } = this.#request;
+    const error = await readError(response);
+    const hasVersionTwice = url.includes('/v1/v1/') && isUnknownPath(error);
+    const message = hasVersionTwice
+      ? `There is no operation at this path. ${versionAdvice}`
+      : explainRedirect(url, headers.has('authorization'), response);
+    if (message === undefined) return error;
+    const explained = new PlanbaseError(error.code, message, error);
+    knownErrors.set(response, explained);
+    return explained;
   }
 
   async #repeat(): Promise<Response> {
@@ -98,7 +117,7 @@ export class Call {
     for (let retry = 0; ; retry++) {
       const outcome = await this.#attempt().catch((error: unknown) => {
         signal.throwIfAborted();
-        if (error instanceof PlanbaseError) return error;
+        if (error instanceof PlanbaseError && !explainCertificate(this.#origin, error)) return error;
         throw error;
       });
       const response = outcome instanceof PlanbaseError ? undefined : outcome;
@@ -128,20 +147,30 @@ export class Call {
   }
 
   async #exchange(token: string | undefined): Promise<Response> {
-    const { url, headers } = this.#request;
+    const { url, method, headers } = this.#request;
     if (token !== undefined) headers.set('authorization', `Bearer ${token}`);
-    const wasInDoubt = this.#isInDoubt;
+    const isWrite = this.#kind !== 'read';
+    const hadLostAnswer = this.#hasLostAnswer;
     const response = await this.#limit(async (signal) => {
-      this.#isInDoubt = this.#kind !== 'read';
+      this.#hasLostAnswer = isWrite;
       try {
         return await this.#receive(await this.#fetch(signal));
       } catch (cause) {
-        throw new PlanbaseError('no-response', `${new URL(url).origin} is not responding.`, { cause });
+        const untrusted = explainCertificate(this.#origin, cause);
+        // After a timeout, a later attempt may be under way.
+        if (untrusted && !signal.aborted) this.#hasLostAnswer = hadLostAnswer;
+        throw new PlanbaseError('no-response', untrusted ?? explainSilence(this.#origin), { cause });
       }
     });
     refuseWebPage(url, response);
-    if (response.status < 500 || notStarted.includes((await readError(response)).code))
-      this.#isInDoubt = wasInDoubt;
+    if (!isWrite) return response;
+    if (response.ok) {
+      if (await isOwnSuccess(method, this.#path, response)) return response;
+      throw toError(response.status, undefined);
+    }
+    const { status, code } = await readError(response);
+    if (status < 500 || notStarted.includes(code)) this.#hasLostAnswer = hadLostAnswer;
+    if (code === 'unexpected-response') this.#hasProxyAnswer = true;
     return response;
   }
 
@@ -154,37 +183,48 @@ export class Call {
       const response = await fetch(new Request(url, { ...init, redirect: 'manual' }));
       const keepsMethod = method === 'POST' ? [307, 308] : [301, 302, 307, 308];
       if (!keepsMethod.includes(response.status)) return response;
+      this.#hasProxyAnswer = true;
     }
     return await fetch(new Request(url, init));
   }
 
   /** Waits for the whole body, so that a response that breaks off counts as lost. A stream is left to its reader. */
   async #receive(response: Response): Promise<Response> {
-    const { ok, status, headers } = response;
+    const { ok, status, headers, url, redirected } = response;
     // In a browser, a redirect that is not followed has the status 0.
-    if (this.#request.method === 'HEAD' || [0, 204, 304].includes(status)) return response;
+    if (this.#request.method === 'HEAD' || [0, 204, 205, 304].includes(status)) return response;
     const type = headers.get('content-type') ?? '';
-    if (/ndjson|event-stream/.test(type))
+    if (ok && /ndjson|event-stream/.test(type))
       return new Response(response.body && this.#watch(response.body), response);
     const text = await response.text();
     // Behind some proxies, a cut body ends like a complete one.
     if (ok && type.includes('json')) JSON.parse(text);
-    return new Response(text, response);
+    const received = new Response(text, response);
+    // The constructor does not copy where a response came from.
+    return Object.defineProperties(received, { url: { value: url }, redirected: { value: redirected } });
   }
 
   /** Breaks a stream off when it stalls or the caller aborts. */
   #watch(body: ReadableStream<Uint8Array>): ReadableStream<Uint8Array> {
     const reader = body.getReader();
     const cancel = () => reader.cancel().catch(() => {});
+    const isImport = toResource(this.#path) === 'imports';
+    const results = isImport && this.#body ? new ImportResults(new Uint8Array(this.#body)) : undefined;
     return new ReadableStream({
       pull: async (controller) => {
         try {
           const { done, value } = await this.#limit(() => reader.read(), Infinity);
-          if (done) controller.close();
-          else controller.enqueue(value);
-        } catch (error) {
+          if (done && results?.isComplete === false) throw new Error('Results are missing.');
+          if (done) return controller.close();
+          results?.add(value);
+          controller.enqueue(value);
+        } catch (cause) {
           void cancel();
-          throw error;
+          const { aborted, reason } = this.#request.signal;
+          const error = aborted
+            ? reason
+            : new PlanbaseError('no-response', 'The response broke off or timed out.', { cause });
+          throw this.#kind === 'read' ? error : this.#toDoubt(error);
         }
       },
       cancel,
@@ -195,8 +235,7 @@ export class Call {
   async #limit<Value>(
     step: (signal: AbortSignal) => Promise<Value>,
     endsMs = this.#endsMs,
-    toTimeout = () =>
-      new PlanbaseError('no-response', `The request to ${new URL(this.#request.url).origin} timed out.`),
+    toTimeout = () => new PlanbaseError('no-response', `The request to ${this.#origin} timed out.`),
   ): Promise<Value> {
     const { signal } = this.#request;
     signal.throwIfAborted();

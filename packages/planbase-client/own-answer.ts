@@ -1,0 +1,71 @@
+/** Tells Planbase's answer to a write from a proxy's, which says nothing about whether the write was stored. */
+import { type PlanbaseError, readJson } from './error.ts';
+import { classify, toResource } from './retries.ts';
+
+/** By resource, a property that the body of each successful write has. */
+const resultProperties: Readonly<Record<string, string>> = {
+  plans: 'objectId',
+  transactions: 'changeSet',
+  'dead-letters': 'deadLetterId',
+  'dead-letter-redrives': 'redriving',
+  'index-rebuilds': 'rebuildId',
+};
+
+/**
+ * A gateway may hide `Change-Token`, so the form of the response has to do without it.
+ *
+ * @param path below the API's URL
+ */
+export async function isOwnSuccess(method: string, path: string, response: Response): Promise<boolean> {
+  const { status, headers } = response;
+  const resource = toResource(path);
+  if (resource === 'imports') return status === 200 && /ndjson/.test(headers.get('content-type') ?? '');
+  if (headers.has('change-token')) return true;
+  if (method === 'DELETE' || classify(method, path) === 'declaration') return status === 204;
+  // A plan that is not returned still has its revision, unless an undo has deleted it.
+  if (status === 204 && resource === 'plans')
+    return /"\d+(-[a-z]+)?"/.test(headers.get('etag') ?? '') || path.endsWith('/undo');
+  const property = resultProperties[resource];
+  // `send` also reaches the operations of later versions, whose results are unknown here.
+  return property === undefined || property in Object(await readJson(response));
+}
+
+/**
+ * Whether a refusal also holds for the earlier attempts of a write. The commit looks at the idempotency key first, so
+ * none of them is stored yet. But one may still wait in a proxy, and only an outdated revision is sure to refuse it, too.
+ */
+export function refusesAllAttempts({ headers }: Request, path: string, { code }: PlanbaseError): boolean {
+  const hasRevision = toResource(path) === 'transactions' || /\d/.test(headers.get('if-match') ?? '');
+  return hasRevision && code === 'precondition-failed';
+}
+
+/** Follows the response to an import. Behind some proxies, a cut response ends like a complete one. */
+export class ImportResults {
+  readonly #decoder = new TextDecoder();
+  #missing = 0;
+  #begun = '';
+
+  /** @param lines the body of the request. Each line that is not blank gets a result */
+  constructor(lines: Uint8Array) {
+    for (let start = 0; start < lines.length; ) {
+      const end = lines.indexOf(0x0a, start) + 1 || lines.length;
+      if (this.#decoder.decode(lines.subarray(start, end)).trim() !== '') this.#missing++;
+      start = end;
+    }
+  }
+
+  add(chunk: Uint8Array): void {
+    const lines = (this.#begun + this.#decoder.decode(chunk, { stream: true })).split('\n');
+    this.#begun = lines.pop() ?? '';
+    for (const text of lines.filter((line) => line !== '')) {
+      const { line, status } = JSON.parse(text);
+      if (line === undefined) continue;
+      // With these, Planbase itself says that it ends the import early.
+      this.#missing = [401, 408, 503].includes(status) ? 0 : this.#missing - 1;
+    }
+  }
+
+  get isComplete(): boolean {
+    return this.#missing <= 0 && this.#begun === '';
+  }
+}
