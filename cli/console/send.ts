@@ -1,6 +1,7 @@
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type ConsoleRequest, toSearchBody } from '../../src/lib/kibana-console.ts';
 import { throwUnreachable } from '../../src/terminal/unreachable.ts';
+import { refuseWrongUrl } from '../wrong-url.ts';
 
 export interface Destination {
   readonly url: string;
@@ -30,6 +31,7 @@ export async function send(request: ConsoleRequest, { url, token }: Destination)
     ...(body !== undefined && { body }),
     signal: AbortSignal.timeout(timeoutMs),
   }).catch((cause) => throwUnreachable(url, cause));
+  if (token !== undefined) await refuseWrongUrl(url, response);
   const text = await response.text();
   const isJson = response.headers.get('content-type')?.includes('json') === true;
   return {

@@ -1,3 +1,4 @@
+import { knownErrors } from '../../packages/planbase-client/error.ts';
 import { connect, type Planbase, PlanbaseError } from '../../packages/planbase-client/index.ts';
 import { askEachTime } from '../../packages/planbase-client/tokens.ts';
 import type { Send } from '../../src/change-sets/history.ts';
@@ -5,6 +6,7 @@ import { type MarketName, toMarketPath } from '../../src/insurance/plan-files/de
 import { readReason } from '../../src/lib/describe-problem.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { throwUnreachable } from '../../src/terminal/unreachable.ts';
+import { refuseWrongUrl, withScheme } from '../wrong-url.ts';
 
 /** An API, and tokens for it. */
 export interface Api {
@@ -30,8 +32,7 @@ export async function toRefusal(
 }
 
 function open(api: Api): Planbase {
-  // Bun's `fetch` takes `localhost:17480`, so scripts may rely on that.
-  const url = api.url.replace(/^(?=[\w.-]+:\d)/, 'http://');
+  const url = withScheme(api.url);
   try {
     // Drug lists take minutes on a slow line.
     return connect({
@@ -74,6 +75,7 @@ export async function get(
   const response = await send('GET', path, undefined, otherHeaders).catch((cause) =>
     throwExplained(api, cause),
   );
+  await refuseWrongUrl(api.url, response);
   if (response.ok || expected.includes(response.status)) return response;
   throw await toRefusal(api, path, response);
 }
@@ -88,7 +90,11 @@ export async function send(
   otherHeaders: Readonly<Record<string, string>> = {},
 ): Promise<Response> {
   try {
-    return await toClient(api, signal).send(method, path, value, otherHeaders);
+    const response = await toClient(api, signal).send(method, path, value, otherHeaders);
+    await refuseWrongUrl(api.url, response);
+    const known = knownErrors.get(response);
+    if (known?.mayBeStored) throw known;
+    return response;
   } catch (error) {
     if (!(error instanceof PlanbaseError) || error.status < 400) throwExplained(api, error);
     // The detail says that the write may have been stored.

@@ -13,6 +13,8 @@ export interface Connection {
   /** Whether an expired token can be replaced. */
   readonly renewable: boolean;
   readonly signal: AbortSignal;
+  /** Is called when requests begin to fail without any result. Throws if it finds a cause that no retry cures. */
+  readonly diagnose?: (token: string) => Promise<void>;
   /** Prints a message. */
   readonly say: (text: string) => void;
 }
@@ -34,6 +36,7 @@ export async function sendAll(sender: Sender, connection: Connection, silenceMs?
     if (signal.aborted) return false;
     refused = end.kind === 'ended' && end.status === 401 ? token : undefined;
     attempts = sender.answered > answered ? 1 : attempts + 1;
+    if (attempts === 1 && !sender.hasResponse) await connection.diagnose?.(token);
     if (attempts >= maxAttempts || isFinal(end, renewable && attempts === 1)) {
       throw new ExplainedError(`The import cannot continue: ${end.detail} Run the command again to resume.`);
     }

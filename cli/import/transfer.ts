@@ -8,6 +8,7 @@ import { count } from '../../src/lib/count.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { program } from '../../src/terminal/program.ts';
 import { userPath } from '../user-path.ts';
+import { checkUrl } from '../wrong-url.ts';
 import { hasChangeSets, isForgotten, isUndone, nameImport } from './change.ts';
 import type { Declarer } from './declarer.ts';
 import { resolveExchanges } from './exchange.ts';
@@ -196,6 +197,7 @@ export async function transfer(
     ...api,
     signal,
     target: { ...target, isStrict: table !== undefined, change: opened.changeHeaders },
+    diagnose: (token) => checkUrl(api.url, token, signal),
     say: (text) => bar.say(text),
   };
   const sent = new AbortController();

@@ -1,3 +1,4 @@
+import { explainCertificate } from '../../packages/planbase-client/causes.ts';
 import { ExplainedError } from '../lib/explained-error.ts';
 import { isProduction, program } from './program.ts';
 
@@ -6,5 +7,6 @@ export function throwUnreachable(what: string, cause: unknown): never {
   const remedy = isProduction
     ? 'Check that it is running and that its address in the settings is correct.'
     : `Check it with ${program} status, or start it with ${program} up.`;
-  throw new ExplainedError(`${what} is not responding. ${remedy}`, { cause });
+  const message = explainCertificate(what, cause) ?? `${what} is not responding. ${remedy}`;
+  throw new ExplainedError(message, { cause });
 }
