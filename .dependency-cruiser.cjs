@@ -24,6 +24,9 @@ const readers = '(change-sets|files|insurance/(sheets|plan-files|people-files))'
 /** The plan as a document, and the insurance rules. Neither needs Bun, Node.js, or a package. */
 const pure = '(plan|insurance/rules)';
 
+/** The client's second entry point, which is bundled from the code of the command. */
+const clientUndo = 'packages/planbase-client/undo\\.ts$';
+
 module.exports = {
   forbidden: [
     {
@@ -172,10 +175,14 @@ module.exports = {
     ),
     never(
       'published-knows-no-engine',
-      '^(src/insurance/published|packages)/',
+      `^(?!${clientUndo})(src/insurance/published|packages)/`,
       `^src/(handlers|store|es|insurance/markets|${readers}|web)/`,
     ),
-    never('client-stands-alone', '^packages/planbase-client/', '^(src|cli|local)/'),
+    never(
+      'client-stands-alone',
+      `^(?!${clientUndo})packages/planbase-client/`,
+      `^((src|cli|local)/|${clientUndo})`,
+    ),
     never('sheets-know-no-layout', '^src/insurance/sheets/', '^src/insurance/(plan|people)-files/'),
     never('plans-know-no-people', '^src/insurance/plan-files/', '^src/insurance/people-files/'),
     never('people-know-no-plan-files', '^src/insurance/people-files/', '^src/insurance/plan-files/'),

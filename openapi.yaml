@@ -1285,7 +1285,9 @@ paths:
       summary: List change sets
       description: >-
         Returns the newest 200 change sets with a write that matches all filters, newest first. To undo one, list its revisions
-        with `listAllRevisions`, and send an `undo` for each to `createTransaction`.
+        with `listAllRevisions`, and send an `undo` for each to `createTransaction`. Mark those transactions as an undo with
+        `Change-Set: undo-RANDOM.TARGET`, where RANDOM is eight letters or digits, and TARGET is the first 100 characters of
+        the change set's ID. To undo an undo, TARGET is only its `undo-RANDOM`.
       security:
         - oauth: ['plans:read']
       parameters:
@@ -1303,7 +1305,7 @@ paths:
           schema: { type: array, maxItems: 20, items: { $ref: '#/components/schemas/ObjectId' } }
         - name: isUndo
           in: query
-          description: Whether to list only the undos of the console and the command, whose IDs begin with `undo-`.
+          description: Whether to list only the undos, whose IDs begin with `undo-`.
           schema: { type: boolean }
         - $ref: '#/components/parameters/HasNames'
         - name: hasGap

@@ -1,4 +1,5 @@
-import { listWrites, type Send, type Written } from '../../src/change-sets/history.ts';
+import { findChangeSet } from '../../src/change-sets/find.ts';
+import type { Send, Written } from '../../src/change-sets/history.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { count } from '../../src/lib/count.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
@@ -6,16 +7,14 @@ import { program } from '../../src/terminal/program.ts';
 
 /** Returns the writes of the change set that the user has named, newest first. Throws if that is not exactly one. */
 export async function findWrites(send: Send, changeSet: string, org: string | undefined): Promise<Written[]> {
-  const missing = new ExplainedError(
-    `There is no change set ${changeSet}. To list them, run ${program} change-sets.`,
-  );
-  if (!/^[\w.:~-]{1,128}$/.test(changeSet)) throw missing;
   const bar = new ProgressBar();
-  const writes = await listWrites(send, { changeSet, org }, (done) =>
+  const { writes, orgs } = await findChangeSet(send, changeSet, org, (done) =>
     bar.at({ done, total: undefined, text: `Reading the history: ${count(done, 'write')}` }),
   ).finally(() => bar.end());
-  const orgs = [...new Set(writes.map(({ _org }) => _org))];
-  if (orgs.length === 0) throw missing;
+  if (orgs.length === 0)
+    throw new ExplainedError(
+      `There is no change set ${changeSet}. To list them, run ${program} change-sets.`,
+    );
   if (orgs.length > 1)
     throw new ExplainedError(`${orgs.join(' and ')} each have such a change set. Choose one with --org.`);
   return writes;

@@ -2,12 +2,14 @@
 import { afterAll, beforeAll, describe, expect, test } from 'bun:test';
 import { readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { runCommand } from '../../local/run-command.ts';
 import { connect } from '../../packages/planbase-client/index.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { api, token } from '../support/planbase.ts';
-import { planNumber } from '../support/plans.ts';
+import { largePlan, planNumber, unique } from '../support/plans.ts';
 import { openStack, type Stack } from '../support/stack.ts';
+import { until } from '../support/until.ts';
 import { isInClone, unpackService } from '../upgrade/unpack-service.ts';
 import { newCustomer } from './customer.ts';
 
@@ -36,8 +38,13 @@ beforeAll(async () => {
   await Bun.write(join(folder, 'package.json'), '{ "type": "module" }');
   await run(['npm', 'install', '--offline', '--no-audit', ...tarballs]);
   const readme = await Bun.file(join(folder, 'node_modules/planbase-client/README.md')).text();
-  const [, program] = /```js\n(.*?)```/s.exec(readme);
+  const [program, copy, job] = readme.match(/(?<=```js\n).*?(?=```)/gs);
   await Bun.write(join(folder, 'program.js'), program);
+  // The later programs touch all plans, so they get an organization of their own.
+  const start = `import { connect } from 'planbase-client';
+const planbase = connect({ url: process.env.PLANBASE_URL ?? '', auth: process.env.TOKEN });\n`;
+  await Bun.write(join(folder, 'copy.js'), start + copy);
+  await Bun.write(join(folder, 'job.js'), start + job);
 }, 180_000);
 
 describe("the README's program", () => {
@@ -49,10 +56,11 @@ describe("the README's program", () => {
     expect(await run(['node', 'program.js'])).toBe('gold\n');
   });
 
-  test('runs after esbuild has bundled it for browsers', async () => {
+  test('runs after esbuild has bundled it for browsers, to at most 11 kB', async () => {
     const options = '--bundle --minify --platform=browser --format=esm --outfile=bundle.js'.split(' ');
     await run([resolve('node_modules/.bin/esbuild'), 'program.js', ...options]);
     expect(await run([process.execPath, 'bundle.js'])).toBe('gold\n');
+    expect(gzipSync(await Bun.file(join(folder, 'bundle.js')).bytes()).length).toBeLessThanOrEqual(11_000);
   });
 
   test("compiles with the package's types", async () => {
@@ -62,7 +70,82 @@ describe("the README's program", () => {
     );
     const options = '--noEmit --strict --checkJs --module nodenext --target es2022'.split(' ');
     const tsc = resolve('node_modules/@typescript/native/bin/tsc');
-    expect(await run([tsc, ...options, 'env.d.ts', 'program.js'])).toBe('');
+    expect(await run([tsc, ...options, 'env.d.ts', 'program.js', 'copy.js', 'job.js'])).toBe('');
+  });
+});
+
+describe('with 300 plans', () => {
+  const runtime = hasNode ? 'node' : process.execPath;
+  let transactions = 0;
+  // The answer to the third transaction is replaced after it is stored.
+  const { org, url } = newCustomer(async (request, forward) => {
+    const response = await forward();
+    const isBlocked = request.url.endsWith('/v1/transactions') && ++transactions === 3;
+    return isBlocked ? new Response('Blocked', { status: 403 }) : response;
+  });
+  const planbase = connect({ url: api, auth: () => token({ org }) }).change();
+  const plans = Array.from({ length: 300 }, () => ({
+    ...largePlan({ objectId: unique(), services: 0, org }),
+    state: 'TX',
+    planYear: 2027,
+    premiums: [{ ratingArea: 1, prices: { 21: 400 } }],
+  }));
+  const toOptions = async (apiUrl) => ({
+    cwd: folder,
+    env: { PATH: process.env.PATH, PLANBASE_URL: apiUrl, TOKEN: await token({ org }) },
+  });
+  async function transactAll(writes) {
+    for (let start = 0; start < writes.length; start += 50)
+      await planbase.transact(writes.slice(start, start + 50));
+  }
+  beforeAll(
+    () => transactAll(plans.map((plan) => ({ action: 'put', objectId: plan.objectId, revision: 0, plan }))),
+    60_000,
+  );
+  afterAll(async () => {
+    const stored = await Array.fromAsync(planbase.export());
+    await transactAll(
+      stored.map(({ plan, revision }) => ({ action: 'delete', objectId: plan.objectId, revision })),
+    );
+  }, 60_000);
+
+  test('hits yields each of them once', async () => {
+    const hits = await Array.fromAsync(planbase.hits({ query: { term: { planYear: 2027 } } }));
+    expect(hits.map(({ source }) => source.objectId).sort()).toEqual(
+      plans.map(({ objectId }) => objectId).sort(),
+    );
+  });
+
+  test("the README's job raises each rate once although it fails halfway, and undoes that", async () => {
+    const options = await toOptions(url);
+    const all = planbase.export();
+    await Array.fromAsync(all);
+    await expect(runCommand([runtime, 'job.js'], options)).rejects.toThrow('mayBeStored');
+    expect(await runCommand([runtime, 'job.js'], options)).toBe(
+      'Raised 240 plans, after 60 earlier\nReverted 300 plans\n',
+    );
+    const rates = await Array.fromAsync(
+      planbase.changes({ since: all.since }),
+      ({ plan }) => plan.premiums[0].prices[21],
+    );
+    expect(rates).toEqual([...plans.map(() => 412), ...plans.map(() => 400)]);
+  });
+
+  test("the README's copy follows a deletion", async () => {
+    const output = join(folder, 'copy.log');
+    await using _ = Bun.spawn([runtime, 'copy.js'], { ...(await toOptions(api)), stdout: Bun.file(output) });
+    const untilPrinted = (text) =>
+      until(text, 60_000, async () => (await Bun.file(output).text()).includes(text));
+    await untilPrinted('Copied 300 plans');
+    await planbase.plans.delete(plans[0].objectId, await planbase.plans.get(plans[0].objectId));
+    await untilPrinted('The copy has 299 plans');
+  });
+
+  test("the undo throws the client's own class of errors", async () => {
+    const load = (name) => import(Bun.resolveSync(name, folder));
+    const [client, { undo }] = await Promise.all(['planbase-client', 'planbase-client/undo'].map(load));
+    const packed = client.connect({ url: api, auth: await token({ org }) });
+    await expect(undo(packed, 'missing')).rejects.toBeInstanceOf(client.PlanbaseError);
   });
 });
 

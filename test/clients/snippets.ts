@@ -4,7 +4,9 @@ const client = JSON.stringify(resolve('packages/planbase-client/index.ts'));
 
 /** Lets a program find the client from any folder. */
 export const withClient = (program: string): string =>
-  program.replaceAll(/'(planbase-client|\.\.\/\.\.\/packages\/planbase-client\/index\.ts)'/g, client);
+  program
+    .replaceAll("'planbase-client/undo'", client.replace('index.ts', 'undo.ts'))
+    .replaceAll(/'(planbase-client|\.\.\/\.\.\/packages\/planbase-client\/index\.ts)'/g, client);
 
 /** Returns all snippets of docs/store/api.md in a language, as one program. */
 export async function readSnippets(language: string): Promise<string> {

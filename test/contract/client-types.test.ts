@@ -27,6 +27,12 @@ ${statement}`;
 const connected = (call: string) => `
 import { connect } from 'planbase-client';
 await connect({ url: '' }).${call};`;
+const searched = (statement: string) => `
+import { connect, type Plan, type Schemas } from 'planbase-client';
+const planbase = connect({ url: '' });
+let result = await planbase.search({});
+const [{ source = {}, innerHits }] = result.hits;
+${statement}`;
 const readme = await Bun.file('packages/planbase-client/README.md').text();
 const unconditional = "params: { path: { objectId: 'x' } }";
 
@@ -36,6 +42,18 @@ const programs: Readonly<Record<string, readonly [program: string, error?: strin
   page: [await readSnippets('ts')],
   readme: [readme.match(/(?<=^```[jt]s\n).*?(?=^```)/gms).join('')],
   attribute: [connected("search({ query: { term: { 'attributes.tier': 'Gold' } } })")],
+  'typed-hits': [
+    searched(`export const name: string | undefined = source.planName;
+export const copay: number | undefined = innerHits?.benefit.hits[0].source?.copay;
+for await (const hit of planbase.hits({})) hit.source?.deductible?.toFixed();`),
+  ],
+  'hit-of-wrong-type': [searched('export const copay: string | undefined = source.copay;'), "'number"],
+  'released-casts-and-callbacks': [
+    searched(`export const casts = [source as Plan, source as Record<string, string>, source[String(1)] as number];
+declare const untyped: Schemas['SearchResult'];
+result = untyped;
+['gold'].map(planbase.plans.get, planbase.plans);`),
+  ],
   'misspelled-term': [connected("search({ query: { term: { metalLevl: 'Gold' } } })"), 'metalLevl'],
   'misspelled-field': [connected("search({ query: { exists: { field: 'metalLevl' } } })"), 'metalLevl'],
   'misspelled-patch': [

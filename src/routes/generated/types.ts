@@ -430,7 +430,7 @@ export interface paths {
         };
         /**
          * List change sets
-         * @description Returns the newest 200 change sets with a write that matches all filters, newest first. To undo one, list its revisions with `listAllRevisions`, and send an `undo` for each to `createTransaction`.
+         * @description Returns the newest 200 change sets with a write that matches all filters, newest first. To undo one, list its revisions with `listAllRevisions`, and send an `undo` for each to `createTransaction`. Mark those transactions as an undo with `Change-Set: undo-RANDOM.TARGET`, where RANDOM is eight letters or digits, and TARGET is the first 100 characters of the change set's ID. To undo an undo, TARGET is only its `undo-RANDOM`.
          */
         get: operations["listChangeSets"];
         put?: never;
@@ -6623,7 +6623,7 @@ export interface operations {
                 person?: components["parameters"]["HistoryPerson"];
                 /** @description Only the change sets that wrote one of these plans. Repeat the parameter for up to 20 plans. */
                 objectId?: components["schemas"]["ObjectId"][];
-                /** @description Whether to list only the undos of the console and the command, whose IDs begin with `undo-`. */
+                /** @description Whether to list only the undos, whose IDs begin with `undo-`. */
                 isUndo?: boolean;
                 /** @description Whether to include the names of those who wrote, as `actorName` or `actorNames`. */
                 hasNames?: components["parameters"]["HasNames"];

@@ -1,0 +1,114 @@
+/** `planbase-client/undo`. Unlike the rest of the package, it is bundled from the code of the command and the page. */
+import { readGapWarning } from '../../src/change-sets/describe.ts';
+import { findChangeSet } from '../../src/change-sets/find.ts';
+import { listCaveats, Undo } from '../../src/insurance/plan-files/change-sets/undo.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { ResponseError, type Send } from '../../src/writes/send.ts';
+import { type ChangeOptions, toAuthorHeaders } from './change.ts';
+import type { Planbase } from './client.ts';
+import { knownErrors, PlanbaseError, readError, toDoubt } from './error.ts';
+import { pickOptions } from './options.ts';
+import { classify } from './retries.ts';
+import type { Settings } from './transport.ts';
+
+export interface UndoOptions extends Settings, Omit<ChangeOptions, 'id'> {
+  /** Only finds out what would happen. */
+  readonly isDryRun?: boolean | undefined;
+  /** Needed if the token sees several organizations that have a change set with this ID. */
+  readonly org?: string | undefined;
+}
+
+/** A plan that stays as it is, in all variants, usually because of a later change. */
+export interface UndoConflict {
+  /** The `objectId` without a variant. */
+  readonly plan: string;
+  readonly objectIds: readonly string[];
+  readonly reason: string;
+  /** Whether the conflict arose between the steps of an undo that takes several. */
+  readonly isPartlyUndone: boolean;
+}
+
+/** Each `objectId` of the change is in one of the counts, or in a conflict. */
+export interface UndoResult {
+  /** The ID of the undo. To redo the change, undo this one. Undefined if nothing was written. */
+  readonly changeSet: string | undefined;
+  /** Had been changed. */
+  readonly reverted: number;
+  /** Had been deleted. */
+  readonly restored: number;
+  /** Had been created. */
+  readonly deleted: number;
+  /** Were undone already. */
+  readonly unchanged: number;
+  readonly conflicts: readonly UndoConflict[];
+  /** What else the undo leaves as it is, such as writes that the history has lost. */
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Reverses the writes of a change set, and keeps later changes to other values. Calling it again resumes an undo that has
+ * failed, and never reverses anything twice.
+ *
+ * @throws {PlanbaseError} with `mayBeStored` if the change may be partly undone, or `not-found` if there is none
+ */
+export async function undo(
+  planbase: Planbase,
+  changeSet: string,
+  options: UndoOptions = {},
+): Promise<UndoResult> {
+  if (typeof changeSet !== 'string') throw new TypeError('Give the ID of a change set, such as change.id.');
+  const { isDryRun = false, org } = options;
+  const requests = new Requests(planbase.with(pickOptions(options)), toAuthorHeaders(options));
+  const { send } = requests;
+  try {
+    const { writes, orgs } = await findChangeSet(send, changeSet, org);
+    if (orgs.length === 0)
+      throw new PlanbaseError('not-found', `There is no change set ${changeSet}.`, { status: 404 });
+    if (orgs.length > 1)
+      throw new TypeError(
+        `${orgs.join(' and ')} each have such a change set. Choose one with the option org.`,
+      );
+    const warnings = [...(await readGapWarning(send, writes)), ...listCaveats(writes)];
+    const undoing = new Undo(send, writes, { isDryRun });
+    const { reverted, restored, deleted, unchanged, conflicts } = await undoing.run();
+    const id = !isDryRun && reverted + restored + deleted > 0 ? undoing.changeSet : undefined;
+    return { changeSet: id, reverted, restored, deleted, unchanged, conflicts, warnings };
+  } catch (error) {
+    throw requests.toClientError(error);
+  }
+}
+
+/** Sends the requests of one undo, and remembers what its error must say. */
+class Requests {
+  readonly #planbase: Planbase;
+  readonly #author: Readonly<Record<string, string>>;
+  /** The latest one of each status. The undo expects some, and reports the others without their code. */
+  readonly #refusals = new Map<number, PlanbaseError>();
+  #hasWritten = false;
+
+  constructor(planbase: Planbase, author: Readonly<Record<string, string>>) {
+    this.#planbase = planbase;
+    this.#author = author;
+  }
+
+  readonly send: Send = async (method, path, body, headers) => {
+    const response = await this.#planbase.send(method, path, body, { ...headers, ...this.#author });
+    if (response.ok) {
+      this.#hasWritten ||= classify(method, path) !== 'read';
+      return response;
+    }
+    const error = await readError(response);
+    // The undo would take the 404 of a proxy or a wrong URL for a deleted plan.
+    if (error.code === 'unexpected-response' || knownErrors.get(response)) throw error;
+    this.#refusals.set(error.status, error);
+    return response;
+  };
+
+  toClientError(cause: unknown): unknown {
+    let error = cause instanceof ResponseError ? (this.#refusals.get(cause.status) ?? cause) : cause;
+    if (error instanceof ExplainedError)
+      error = new PlanbaseError('unexpected-response', error.message, { cause });
+    if (!this.#hasWritten) return error;
+    return toDoubt(error, this.#planbase.signal?.aborted ? 'aborted' : 'unexpected-response');
+  }
+}
