@@ -6,6 +6,7 @@ import { DeniedError } from '../import/api.ts';
 import { LoginFile, type Provider } from '../sign-in/login-file.ts';
 import { readMe, withToken } from '../sign-in/me.ts';
 import { inBrowser, isLoopback, onOtherDevice, signIn } from '../sign-in/provider.ts';
+import { refuseWrongUrl } from '../wrong-url.ts';
 import { apiOptions, toApiUrl } from './api-options.ts';
 
 export const login = defineCommand(
@@ -72,6 +73,7 @@ async function readProvider(url: string): Promise<Provider> {
   const response = await fetch(`${url}/v1/sign-in`, { signal: AbortSignal.timeout(10_000) }).catch((cause) =>
     throwUnreachable(url, cause),
   );
+  await refuseWrongUrl(url, response);
   const { issuer, audiences, clientId, parameters } = Object(await response.json().catch(() => undefined));
   if (Array.isArray(audiences) && [issuer, clientId, parameters].every((each) => typeof each === 'string'))
     return { issuer, audiences, clientId, parameters };

@@ -10,6 +10,7 @@ const publicModules = [
   'src/plan/id',
   'src/plan/types',
   'packages/planbase-client/index',
+  'packages/planbase-client/undo',
   'packages/planbase-quotes/index',
 ];
 
