@@ -185,7 +185,10 @@ export class Call {
       if (!keepsMethod.includes(response.status)) return response;
       this.#hasProxyAnswer = true;
     }
-    return await fetch(new Request(url, init));
+    // Node.js 20 cannot send an ArrayBuffer again after a redirect. A read has JSON, but an import may have any bytes.
+    const copy =
+      this.#body && (this.#kind === 'read' ? new TextDecoder().decode(this.#body) : new Blob([this.#body]));
+    return await fetch(new Request(url, { ...init, body: copy }));
   }
 
   /** Waits for the whole body, so that a response that breaks off counts as lost. A stream is left to its reader. */

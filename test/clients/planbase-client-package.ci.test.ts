@@ -56,6 +56,13 @@ describe("the README's program", () => {
     expect(await run(['node', 'program.js'])).toBe('gold\n');
   });
 
+  test.if(hasNode)('names a redirect that loses the token on Node.js', async () => {
+    const { url } = newCustomer(async (request) =>
+      Response.redirect(api + new URL(request.url).pathname, 308),
+    );
+    await expect(run(['node', 'program.js'], url)).rejects.toThrow("lost the request's token");
+  });
+
   test('runs after esbuild has bundled it for browsers, to at most 11 kB', async () => {
     const options = '--bundle --minify --platform=browser --format=esm --outfile=bundle.js'.split(' ');
     await run([resolve('node_modules/.bin/esbuild'), 'program.js', ...options]);
