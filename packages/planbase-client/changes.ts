@@ -3,8 +3,9 @@ import { take } from './error.ts';
 
 export type ChangesQuery = Omit<Query<'/v1/changes'>, 'since'> & { readonly since?: string | undefined };
 
+/** If a gateway hides `Change-Token`, a page of changes still has its position in `Link`. */
 export const toPosition = ({ response }: { response: Response }) =>
-  response.headers.get('change-token') ?? undefined;
+  response.headers.get('change-token') ?? response.headers.get('link')?.match(/since=(\d+)/)?.[1];
 
 /** Returns the store's newest revision, which is never within a transaction. */
 export async function readHead(http: Http): Promise<number> {
@@ -37,7 +38,8 @@ export class Changes implements AsyncIterable<Schemas['Change']> {
         yield change;
         this.since = change.position;
       }
-      this.since = toPosition(result) ?? this.since;
+      // With `Link` alone, there is no head at which to stop.
+      this.since = result.response.headers.get('change-token') ?? this.since;
       if (this.since === since) return;
       // The changes of other organizations leave pages empty, and may never stop moving the position.
       head ??= await readHead(this.#http);

@@ -79,6 +79,7 @@ export class Export<Item extends { readonly plan: Plan }> implements AsyncIterab
           const value = this.#format.fromLine(line);
           if ('plan' in value) yield value;
           else mark = value;
+          this.since ??= toHead(mark);
         }
       } catch (error) {
         cause = error;
@@ -91,7 +92,13 @@ export class Export<Item extends { readonly plan: Plan }> implements AsyncIterab
 
   async readHead(): Promise<number> {
     const head = await readHead(this.#http);
-    return Number.isNaN(head) ? throwWithoutPosition() : head;
+    if (head >= 0) return head;
+    // Without the header, the first mark of a new export has the revision.
+    for await (const line of readLines(await this.#open(undefined))) {
+      const marked = Number(toHead(JSON.parse(decoder.decode(line))));
+      if (marked >= 0) return marked;
+    }
+    throw new PlanbaseError('incomplete-export', 'The export is incomplete.');
   }
 
   /** Continues after the plans, or after the last call, and ends with exactly this revision. */
@@ -119,10 +126,6 @@ export class Export<Item extends { readonly plan: Plan }> implements AsyncIterab
     if (result.error?.errors?.some(isUnknown)) return await this.#open(from, {});
     const body = await take(result);
     this.since ??= toPosition(result);
-    if (this.since === undefined) {
-      await body?.cancel();
-      throwWithoutPosition();
-    }
     return body ?? new Blob([]).stream();
   }
 
@@ -141,11 +144,5 @@ function allows(filter: readonly unknown[] | undefined, value: unknown): boolean
   return values.length === 0 || values.some((each) => each === value || Number(each) === value);
 }
 
-/** Without positions, the export cannot find the plans that changed while it ran. */
-function throwWithoutPosition(): never {
-  throw new PlanbaseError(
-    'unexpected-response',
-    'The response has no Change-Token. Check the URL and any proxy.',
-    { status: 200 },
-  );
-}
+/** A mark's token begins with the `Change-Token` of its export, which a gateway may hide. */
+const toHead = (mark: Schemas['ExportMark'] | undefined) => mark?.token?.split('.')[0];

@@ -158,19 +158,31 @@ test.each(seeds.flatMap((seed) => Object.keys(writes).map((name) => [name, seed]
   },
 );
 
-test('behind a gateway that passes on no Change-Token, each write succeeds, and an export throws', async () => {
+test('behind a gateway that passes on no Change-Token, each write succeeds, and an export omits nothing', async () => {
   const { direct, newPlan } = openOrg();
+  const passed = ['etag', 'content-type', 'link'];
   const client = direct.with({
     async fetch(request) {
       const response = await fetch(request);
-      const headers = [...response.headers].filter(([name]) => ['etag', 'content-type'].includes(name));
+      const headers = [...response.headers].filter(([name]) => passed.includes(name));
       return new Response(response.body, { status: response.status, headers });
     },
   });
   for (const write of Object.values(writes))
     await write(client, await direct.plans.create(newPlan()), newPlan());
   expect((await client.send('PATCH', '/v1/markets/TX/2027', { sources: [] })).status).toBe(204);
-  await expect(client.export()[Symbol.asyncIterator]().next()).rejects.toThrow('no Change-Token');
+
+  // Like an edited plan, a new one comes from the changes after the export.
+  async function exportDuringWrite(added) {
+    const plans = [];
+    for await (const { plan } of client.export())
+      if (plans.push(plan) === 1) await direct.plans.create(added);
+    return plans;
+  }
+  const added = newPlan();
+  expect(await exportDuringWrite(added)).toContainEqual(added);
+  passed.pop();
+  await expect(exportDuringWrite(newPlan())).rejects.toThrow('incomplete');
 });
 
 test.each(seeds)(
