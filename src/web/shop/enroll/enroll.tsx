@@ -1,6 +1,10 @@
 /** The next step: until when to enroll, where, and what to look for. */
 
-import { type Calendar, isTimeForNextYear, withoutDates } from '../../../insurance/rules/enrollment/calendar.ts';
+import {
+  type Calendar,
+  isTimeForNextYear,
+  withoutDates,
+} from '../../../insurance/rules/enrollment/calendar.ts';
 import { splitVariant, toShownId } from '../../../plan/id.ts';
 import { findKind } from '../../../plan/kind.ts';
 import type { Plan } from '../../../plan/types.ts';
@@ -76,7 +80,9 @@ export function Apply({ step }: { readonly step: Step }) {
   };
   return (
     <>
-      {calendar && calendar.deadline === undefined && <OtherWays market={market} mayBeOpen={calendar.status !== 'closed' || isTimeForNextYear(calendar)} />}
+      {calendar && calendar.deadline === undefined && (
+        <OtherWays market={market} mayBeOpen={calendar.status !== 'closed' || isTimeForNextYear(calendar)} />
+      )}
       <p>
         {plan ? where[seller] : t('Apply at {site}, and choose your plan there.', { site: exchange.name })}
       </p>
