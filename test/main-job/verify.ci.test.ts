@@ -55,7 +55,7 @@ const hits = (count) => Response.json({ hits: Array(count).fill({}) });
 test.each([
   [
     'write a plan',
-    'sent no Change-Token',
+    'responded 200. Check the URL',
     (request) => (request === 'POST /v1/plans' ? new Response('Sign in') : undefined),
   ],
   [
