@@ -42,7 +42,8 @@ const proxy = Bun.serve({
       const plans = Bun.JSONL.parse(text).flatMap(({ plan }) => plan ?? []);
       exported.push(plans.map(({ state, planYear }) => `${state} ${planYear}`).sort());
     }
-    return new Response(text || null, { status: response.status });
+    const position = [...response.headers].filter(([name]) => name === 'change-token');
+    return new Response(text || null, { status: response.status, headers: position });
   },
 });
 atEnd(() => proxy.stop(true));

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
+import { readNewest } from '../../compat/1.1/src/es/history-index.ts';
 import { openSearch } from '../../src/es/client.ts';
-import { readNewest } from '../../src/es/history-index.ts';
 import type { Context } from '../../src/handlers/context.ts';
 import { findEarlier, findRevision } from '../../src/handlers/revisions.ts';
 import { Waits } from '../../src/store/indexing/waits.ts';
@@ -100,7 +100,7 @@ test('revisions that the stream has dropped are read from the history, by their 
   expect(await readEarlier(own)).toBeUndefined();
 });
 
-test('the history tells a recovery the newest revision of each plan, and whether it is a deletion', async () => {
+test('the released readNewest gives the newest revision of each plan, and whether it is a deletion', async () => {
   const [gone, back] = [planNumber(unique()), planNumber(unique())];
   await create(gone);
   await create(back);

@@ -6,7 +6,7 @@
  */
 import { beforeAll, describe, expect, test } from 'bun:test';
 import { makeRandom } from '../../workshop/chaos/random.ts';
-import { atEnd, makeFolder } from '../support/at-end.ts';
+import { makeFolder } from '../support/at-end.ts';
 import { call, until } from '../support/planbase.ts';
 import { openStack } from '../support/stack.ts';
 import { Client } from './behavior/client.ts';
@@ -23,11 +23,11 @@ const seed = isComplete ? Number(process.env['PLANBASE_TEST_SEED'] ?? 1) : 1;
 const rounds = reads.length * (isComplete ? 8 : 2);
 
 /** Starts a commit, or else this code, and returns the address of its API. */
-async function start(commit: string | undefined): Promise<string> {
+async function start(commit: string | undefined, cleanup: AsyncDisposableStack): Promise<string> {
   const folder = commit === undefined ? '.' : makeFolder();
   if (commit !== undefined) await unpackService(commit, folder);
   const stack = await openStack({ INDEX_SHARDS: '3', COMMIT_DEADLINE_MS: '30000' }, folder);
-  atEnd(stack.stop);
+  cleanup.defer(stack.stop);
   const roles = ['api', 'relay', 'search-consumer', 'history-consumer'] as const;
   const [{ url: base }] = await Promise.all(roles.map((role) => stack.start(role)));
   await until('the index exists', 120_000, async () => (await call('GET', '/v1/plans', { base })).ok);
@@ -35,7 +35,8 @@ async function start(commit: string | undefined): Promise<string> {
 }
 
 async function runClient(commit: string | undefined): Promise<Client> {
-  const client = new Client(await start(commit));
+  await using cleanup = new AsyncDisposableStack();
+  const client = new Client(await start(commit, cleanup));
   const random = makeRandom(seed);
   await client.send('PATCH', market, { benchmarkPlans: [{ kind: 'silver', objectIds: [planIds[0]] }] });
   const beginning = (await client.get('/v1/exports')).headers['change-token'];
