@@ -82,11 +82,9 @@ export async function inBrowser(
           code_challenge_method: 'S256',
         }),
   });
-  console.log(`Open this address in a browser on this computer, or use --device.\n${url}`);
-  if (redirect === undefined)
-    console.log(
-      'If the provider refuses the redirect address, ask your administrator what to pass as --redirect.',
-    );
+  const advice = redirect ? '' : ' If the provider refuses it, ask your administrator for the --redirect.';
+  // Scripts take the address from the last line.
+  console.log(`Open this address in a browser on this computer, or use --device.${advice}\n${url}`);
   const answer = await callback.answer;
   const idToken = answer.get('id_token');
   if (isImplicit(parameters) && idToken !== null) return { access_token: idToken, token_type: 'bearer' };
