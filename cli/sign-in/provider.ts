@@ -8,6 +8,7 @@ import {
   type Grant,
   hasEnded,
   isDue,
+  isImplicit,
   needsNonce,
   toGrant,
 } from '../../src/lib/grant.ts';
@@ -50,9 +51,6 @@ export const onOtherDevice: Flow = async (config, parameters) => {
   console.log(`On any device, open this address. Your code is ${started.user_code}.\n${url}`);
   return await openid.pollDeviceAuthorizationGrant(config, started);
 };
-
-/** Google exchanges codes only for a secret, so it sends an ID token at once (OpenID Connect Core 1.0 §3.2). */
-const isImplicit = (parameters: Record<string, string>) => parameters['response_type'] === 'id_token';
 
 /**
  * RFC 8252 §7.3.

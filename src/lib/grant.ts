@@ -21,6 +21,10 @@ export const clockToleranceS = 86_400;
  */
 export const needsNonce = (scope = ''): boolean => scope.split(' ').includes('openid');
 
+/** Google exchanges codes only for a secret, so it sends an ID token at once (OpenID Connect Core 1.0 §3.2). */
+export const isImplicit = (parameters: Record<string, string>): boolean =>
+  parameters['response_type'] === 'id_token';
+
 /** @param last the grant that was refreshed, whose other tokens stay valid unless replaced (RFC 6749 §6) */
 export function toGrant(response: TokenEndpointResponse, last?: Grant): Grant {
   const { expires_in: lifeS } = response;

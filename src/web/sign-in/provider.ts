@@ -1,7 +1,14 @@
 /** The page's requests to the identity provider, whose addresses the server has put into the page. */
 
 import * as openid from 'openid-client';
-import { clockToleranceS, describeRefusal, type Grant, needsNonce, toGrant } from '../../lib/grant.ts';
+import {
+  clockToleranceS,
+  describeRefusal,
+  type Grant,
+  isImplicit,
+  needsNonce,
+  toGrant,
+} from '../../lib/grant.ts';
 
 const {
   authorizationUrl = '',
@@ -15,9 +22,6 @@ const [authorizationEndpoint = '', query] = authorizationUrl.split('?');
 /** `AUTH_REQUEST_PARAMETERS`, which take precedence. */
 const configured = Object.fromEntries(new URLSearchParams(query));
 const redirectUri = location.origin + location.pathname;
-
-/** Google exchanges codes only for a secret, so it sends an ID token at once (OpenID Connect Core 1.0 §3.2). */
-const isImplicit = configured['response_type'] === 'id_token';
 
 export const usualScope = configured['scope'] ?? scopes;
 
@@ -59,7 +63,7 @@ export async function toSignInUrl({ state, verifier, scope }: Attempt, prompt: s
     redirect_uri: redirectUri,
     state,
     // Some providers refuse parameters that the other flow needs.
-    ...(isImplicit
+    ...(isImplicit(configured)
       ? { nonce: state }
       : { code_challenge: await openid.calculatePKCECodeChallenge(verifier), code_challenge_method: 'S256' }),
     ...(prompt !== null && { prompt }),
