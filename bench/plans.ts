@@ -1,7 +1,7 @@
 import { Redis } from 'ioredis';
 import { type Api, call, read } from '../local/api.ts';
-import { toPlanPath } from '../src/insurance/plan-files/revisions.ts';
 import { Names } from '../src/names.ts';
+import { toPlanPath } from '../src/writes/send.ts';
 import { planNumber, unique } from '../test/support/plans.ts';
 import type { Place } from './bench.ts';
 import type { RequestKind } from './harness/load.ts';

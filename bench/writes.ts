@@ -1,9 +1,9 @@
 /** What single writes and transactions cost the API and Redis, without the rest of the pipeline. */
 import type { Redis } from 'ioredis';
 import { call } from '../local/api.ts';
-import { toPlanPath } from '../src/insurance/plan-files/revisions.ts';
 import { transactionLimits } from '../src/store/transaction.ts';
 import { table } from '../src/terminal/print.ts';
+import { toPlanPath } from '../src/writes/send.ts';
 import { largePlan, type Plan, unique } from '../test/support/plans.ts';
 import type { Bench, Place } from './bench.ts';
 import { measureCpuTurns } from './harness/compare.ts';

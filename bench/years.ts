@@ -2,9 +2,9 @@
 import type { Redis } from 'ioredis';
 import { type Api, call, read } from '../local/api.ts';
 import { defaultTokenRequest } from '../local/token.ts';
-import { toPlanPath } from '../src/insurance/plan-files/revisions.ts';
 import { toObjectId } from '../src/plan/id.ts';
 import type { Quote } from '../src/plan/types.ts';
+import { toPlanPath } from '../src/writes/send.ts';
 import { peakMiB, residentMiB } from '../test/support/memory.ts';
 import type { Bench, Place } from './bench.ts';
 import { copyToNextYear, writeFederalFiles } from './federal-files.ts';

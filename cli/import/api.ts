@@ -2,7 +2,6 @@ import { knownErrors } from '../../packages/planbase-client/error.ts';
 import { connect, type Planbase, PlanbaseError } from '../../packages/planbase-client/index.ts';
 import { askEachTime } from '../../packages/planbase-client/tokens.ts';
 import type { Send } from '../../src/change-sets/history.ts';
-import { type MarketName, toMarketPath } from '../../src/insurance/plan-files/declarations.ts';
 import { readReason } from '../../src/lib/describe-problem.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { throwUnreachable } from '../../src/terminal/unreachable.ts';
@@ -106,12 +105,3 @@ export const toSend =
   (api: Api, signal: AbortSignal): Send =>
   (method, path, body, headers) =>
     send(api, method, path, body, signal, headers);
-
-/** Requests a market's declaration with its `optionalPlans`, or without them from an API that refuses the parameter. */
-export async function requestMarket(
-  request: (path: string) => Promise<Response>,
-  market: MarketName,
-): Promise<Response> {
-  const response = await request(`${toMarketPath(market)}&hasOptionalPlans=true`);
-  return response.status === 400 ? await request(toMarketPath(market)) : response;
-}

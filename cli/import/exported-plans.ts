@@ -6,10 +6,11 @@ import { Revisions } from '../../src/insurance/plan-files/revisions.ts';
 import { covers, guessWhereabouts, type Selection, select } from '../../src/plan/selection.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { components } from '../../src/routes/generated/types.ts';
-import { type Api, DeniedError, get, isDenied, requestMarket, send, toRefusal } from './api.ts';
+import { type Api, DeniedError, get, isDenied, send, toRefusal } from './api.ts';
 import { PlanDownloads } from './plan-downloads.ts';
 import { toCanonicalText } from './plan-text.ts';
 import type { ExportedPlan } from './read-export.ts';
+import { requestMarket } from './request-market.ts';
 
 type Schemas = components['schemas'];
 

@@ -4,7 +4,6 @@
  */
 import { sayDetail } from '../../src/commands/details.ts';
 import { JsonDoubts } from '../../src/insurance/plan-files/json/doubts.ts';
-import { toPlanPath } from '../../src/insurance/plan-files/revisions.ts';
 import type { Step } from '../../src/insurance/plan-files/steps.ts';
 import { checkPlan } from '../../src/insurance/rules/checks/check-plan.ts';
 import { listSiblingIds, listUsualVariants, toPlanKey } from '../../src/insurance/rules/checks/variants.ts';
@@ -13,6 +12,7 @@ import { toPrintable } from '../../src/lib/printable.ts';
 import type { Variant } from '../../src/plan/id.ts';
 import { findKind } from '../../src/plan/kind.ts';
 import type { Plan } from '../../src/plan/types.ts';
+import { toPlanPath } from '../../src/writes/send.ts';
 import { userPath } from '../user-path.ts';
 import { type Api, get } from './api.ts';
 import { FindingList } from './finding-list.ts';

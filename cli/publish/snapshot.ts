@@ -5,8 +5,9 @@ import type { MarketName } from '../../src/insurance/plan-files/declarations.ts'
 import { listSoldCounties } from '../../src/insurance/rules/document/stated-rates.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
-import { type Api, get, requestMarket, throwExplained } from '../import/api.ts';
+import { type Api, get, throwExplained } from '../import/api.ts';
 import { type ExportedChange, openExport } from '../import/read-export.ts';
+import { requestMarket } from '../import/request-market.ts';
 import { listStates } from './plan-groups.ts';
 
 interface Declared {

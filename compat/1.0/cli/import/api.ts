@@ -5,6 +5,7 @@ import { toReason } from '../../../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../../../src/lib/explained-error.ts';
 
 export * from '../../../../cli/import/api.ts';
+export { requestMarket } from '../../../../cli/import/request-market.ts';
 
 /** Yields the lines of an export without its marks. Throws an ExplainedError if it is incomplete. */
 export async function* readExport(api: Api, signal: AbortSignal, query = ''): AsyncGenerator<Uint8Array> {
