@@ -3,7 +3,7 @@ const only = (name, from, to, comment) => ({
   name,
   comment,
   severity: 'error',
-  from: { path: '^(src|generator|local|cli|workshop|model)/', pathNot: from },
+  from: { path: '^(src|insurance|web|generator|local|cli|workshop(?!/bench))/', pathNot: from },
   to: { path: to },
 });
 
@@ -19,10 +19,10 @@ const never = (name, from, to) => ({
 const applications = '(shop|broker|analyst|admin)';
 
 /** The folders that read files. */
-const readers = '(change-sets|files|insurance/(sheets|plan-files|people-files))';
+const readers = '(src/client/(change-sets|files)|insurance/(sheets|plan-files|people-files))';
 
 /** The plan as a document, and the insurance rules. Neither needs Bun, Node.js, or a package. */
-const pure = '(plan|insurance/rules)';
+const pure = '(src/plan|insurance/rules)';
 
 /** The client's second entry point, which is bundled from the code of the command. */
 const clientUndo = 'packages/planbase-client/undo\\.ts$';
@@ -33,7 +33,7 @@ module.exports = {
       name: 'no-circular',
       comment: 'not even of types; but bundled scripts import the one that loads them',
       severity: 'error',
-      from: { pathNot: '^src/web/generated/' },
+      from: { pathNot: '^web/generated/' },
       to: { circular: true },
     },
     {
@@ -42,11 +42,7 @@ module.exports = {
       from: {},
       to: { couldNotResolve: true, pathNot: '^bun(:|$)' },
     },
-    never(
-      'store-knows-no-insurance',
-      '^src/(?!(insurance|handlers/insurance|web|roles)/)',
-      '^src/(handlers/)?insurance/',
-    ),
+    never('store-knows-no-insurance', '^src/(?!roles/)', '^insurance/'),
     only(
       'elysia-in-routes',
       '^(src/routes|generator/example)/',
@@ -62,9 +58,9 @@ module.exports = {
     ),
     only(
       'rascal-in-messaging',
-      '^src/(relay|consumers|dead-letters)/',
+      '^src/consumers/',
       '^node_modules/(rascal|amqplib)/',
-      'only src/relay, src/consumers and src/dead-letters import Rascal',
+      'only src/consumers imports Rascal',
     ),
     only(
       'opentelemetry-in-otlp',
@@ -83,9 +79,9 @@ module.exports = {
       severity: 'error',
       comment: 'a restore borrows the validators, to refuse what the contract does not know',
       from: {
-        path: '^src/',
+        path: '^(src|insurance/(markets|places))/',
         pathNot:
-          '^src/(routes/|roles/api\\.ts$|handlers/|web/|plan/|writes/|change-sets/|insurance/(?!markets/|places/)|maintenance/backup/unknown-records\\.ts$)',
+          '^src/(routes/|roles/api\\.ts$|handlers/|plan/|client/(writes|change-sets)/|maintenance/backup/unknown-records\\.ts$)',
       },
       to: { path: '^src/routes/' },
     },
@@ -93,7 +89,7 @@ module.exports = {
       name: 'handlers-see-types-only',
       comment: 'handlers implement the generated interface; they never see the router or the protocol layer',
       severity: 'error',
-      from: { path: '^src/handlers/' },
+      from: { path: '^(src|insurance)/handlers/' },
       to: {
         path: '^src/routes/',
         pathNot:
@@ -104,14 +100,14 @@ module.exports = {
       name: 'store-and-es-are-leaves',
       severity: 'error',
       from: { path: '^src/(store|es|auth)/' },
-      to: { path: '^src/(routes|handlers|relay|consumers|maintenance)/' },
+      to: { path: '^src/(routes|handlers|consumers|maintenance)/' },
     },
     {
       name: 'audit-compares-only',
       comment: 'it judges what the others do, and takes nothing from them but what a document is',
       severity: 'error',
       from: { path: '^src/maintenance/audit/' },
-      to: { path: '^src/(routes|handlers|relay|consumers|auth|roles|commands)/' },
+      to: { path: '^src/(routes|handlers|consumers|auth|roles|commands)/' },
     },
     {
       name: 'metrics-are-a-leaf',
@@ -123,29 +119,29 @@ module.exports = {
       name: 'generator-knows-no-plans',
       severity: 'error',
       from: { path: '^generator/' },
-      to: { path: '^(src|local|cli|workshop|test|bench|model|contracts|load)/' },
+      to: { path: '^(src|insurance|web|local|cli|workshop|test|contracts|load)/' },
     },
     only(
       'readers-in-clients',
-      `^(src/(${pure}|${readers}|web)|local|cli|workshop)/`,
-      `^src/(${readers})/`,
+      `^(${pure}|${readers}|web|local|cli|workshop)/`,
+      `^${readers}/`,
       'only clients convert files: the service must not depend on what a file makes slow',
     ),
     {
       name: 'readers-run-in-browsers',
       comment: 'so they need no engine, no modules of Node.js, and nothing else of this project that does',
       severity: 'error',
-      from: { path: `^src/(${readers}|writes)/`, pathNot: '\\.(test|fixture)\\.ts$' },
+      from: { path: `^(${readers}|src/client/writes)/`, pathNot: '\\.(test|fixture)\\.ts$' },
       to: {
-        path: '^(src/|node:)|^[a-z_/]+$',
-        pathNot: `^src/((${readers}|${pure}|json|writes)/|insurance/places/counties\\.ts$|lib/(count|days|describe-problem|entity-tag|explained-error|error-reason|group-by|narrow|groups|printable)\\.ts$|es/generated/tree\\.ts$|routes/generated/types\\.ts$)`,
+        path: '^(src/|insurance/|node:)|^[a-z_/]+$',
+        pathNot: `^(${readers}|${pure})/|^insurance/places/counties\\.ts$|^src/(lib/json/|client/writes/|lib/(count|days|describe-problem|entity-tag|explained-error|error-reason|group-by|narrow|groups|printable)\\.ts$|es/generated/tree\\.ts$|routes/generated/types\\.ts$)`,
       },
     },
     {
       name: 'production-knows-no-workbench',
       severity: 'error',
-      from: { path: '^src/', pathNot: '\\.test\\.ts$' },
-      to: { path: '^(local|cli|workshop|generator|test|bench|model)/' },
+      from: { path: '^(src|insurance|web)/', pathNot: '\\.test\\.ts$' },
+      to: { path: '^(local|cli|workshop|generator|test)/' },
     },
     never('nothing-imports-compat', '^(?!compat/)', '^compat/'),
     never('cli-knows-no-workshop', '^cli/', '^workshop/'),
@@ -153,64 +149,72 @@ module.exports = {
       name: 'bench-knows-no-workshop',
       comment: 'the workshop runs the benchmarks, so they must not reach it, not even through test/support',
       severity: 'error',
-      from: { path: '^bench/' },
-      to: { path: '^workshop/', reachable: true },
+      from: { path: '^workshop/bench/' },
+      to: { path: '^workshop/(?!bench/)', reachable: true },
     },
     never('local-knows-no-cli', '^local/', '^(cli|workshop)/'),
     // A dry run and `publish` must refuse exactly the lines that the API refuses, so one file borrows its reader.
-    never('cli-knows-no-handlers', '^cli/(?!import/read-plan-line\\.ts)', '^src/handlers/'),
-    never('commands-are-on-top', '^src/(?!commands/|main\\.ts)', '^src/(commands/|main\\.ts)'),
-    never('roles-are-below-commands', '^src/(?!commands/|roles/)', '^src/roles/'),
-    never('markets-are-below-handlers', '^src/insurance/markets/', '^src/(handlers|relay|consumers)/'),
+    never('cli-knows-no-handlers', '^cli/(?!import/read-plan-line\\.ts)', '^(src|insurance)/handlers/'),
+    never(
+      'commands-are-on-top',
+      '^(insurance|web)/|^src/(?!commands/|main\\.ts)',
+      '^src/(commands/|main\\.ts)',
+    ),
+    never('roles-are-below-commands', '^(insurance|web)/|^src/(?!commands/|roles/)', '^src/roles/'),
+    never(
+      'markets-are-below-handlers',
+      '^insurance/markets/',
+      '^(src/(handlers|consumers)|insurance/handlers)/',
+    ),
     // The generated tree of a plan's objects only restates the contract.
     never(
       'clients-know-no-engine',
-      `^src/(${readers}|web)/`,
-      '^src/(handlers|store|es(?!/generated/tree\\.ts$)|insurance/markets)/',
+      `^(${readers}|web)/`,
+      '^src/(handlers|store|es(?!/generated/tree\\.ts$))/|^insurance/(handlers|markets)/',
     ),
     never(
       'quoting-is-pure',
-      '^src/insurance/quoting/',
-      `^(?!src/(${pure}/|insurance/(quoting/|places/(?!load-))|lib/(days|failure|group-by)\\.ts$|routes/generated/types\\.ts$))`,
+      '^insurance/quoting/',
+      `^(?!${pure}/|insurance/(quoting/|places/(?!load-))|src/(lib/(days|failure|group-by)\\.ts$|routes/generated/types\\.ts$))`,
     ),
     never(
       'published-knows-no-engine',
-      `^(?!${clientUndo})(src/insurance/published|packages)/`,
-      `^src/(handlers|store|es|insurance/markets|${readers}|web)/`,
+      `^(?!${clientUndo})(insurance/published|packages)/`,
+      `^(src/(handlers|store|es)|insurance/(handlers|markets)|${readers}|web)/`,
     ),
     never(
       'client-stands-alone',
       `^(?!${clientUndo})packages/planbase-client/`,
-      `^((src|cli|local)/|${clientUndo})`,
+      `^((src|insurance|cli|local)/|${clientUndo})`,
     ),
-    never('sheets-know-no-layout', '^src/insurance/sheets/', '^src/insurance/(plan|people)-files/'),
-    never('plans-know-no-people', '^src/insurance/plan-files/', '^src/insurance/people-files/'),
-    never('people-know-no-plan-files', '^src/insurance/people-files/', '^src/insurance/plan-files/'),
-    never('nothing-imports-the-page', '^(src/(?!web/)|cli/|local/|packages/)', '^src/web/'),
-    never('address-is-pure', '^src/web/address/', `^(?!src/(web/address|${pure})/)`),
+    never('sheets-know-no-layout', '^insurance/sheets/', '^insurance/(plan|people)-files/'),
+    never('plans-know-no-people', '^insurance/plan-files/', '^insurance/people-files/'),
+    never('people-know-no-plan-files', '^insurance/people-files/', '^insurance/plan-files/'),
+    never('nothing-imports-the-page', '^(src|insurance|cli|local|packages)/', '^web/'),
+    never('address-is-pure', '^web/address/', `^(?!(web/address|${pure})/)`),
     {
       name: 'applications-stand-apart',
-      comment: 'what two of them need belongs in src/web/ui or src/web/address',
+      comment: 'what two of them need belongs in web/ui or web/address',
       severity: 'error',
-      from: { path: `^src/web/${applications}/` },
-      to: { path: `^src/web/${applications}/`, pathNot: '^src/web/$1/' },
+      from: { path: `^web/${applications}/` },
+      to: { path: `^web/${applications}/`, pathNot: '^web/$1/' },
     },
     never(
       'applications-are-on-top',
-      `^src/web/(?!${applications}/|(main|frame|tools)\\.tsx$)`,
-      `^src/web/${applications}/`,
+      `^web/(?!${applications}/|(main|frame|tools)\\.tsx$)`,
+      `^web/${applications}/`,
     ),
     never(
       'plan-and-rules-are-pure',
-      `^src/${pure}/`,
-      `^(?!src/(${pure}/|json/|lib/(count|count-typos|days|group-by|narrow|find-lowest)\\.ts$|routes/generated/types\\.ts$))`,
+      `^${pure}/`,
+      `^(?!${pure}/|src/(lib/json/|lib/(count|count-typos|days|group-by|narrow|find-lowest)\\.ts$|routes/generated/types\\.ts$))`,
     ),
     {
       name: 'model-stands-alone',
       comment: 'the model tells what the code should do; it takes nothing from it',
       severity: 'error',
-      from: { path: '^model/' },
-      to: { path: '^(src|generator|local|cli|workshop)/' },
+      from: { path: '^workshop/model/' },
+      to: { path: '^(src|insurance|web|generator|local|cli|workshop(?!/model/))/' },
     },
   ],
   options: {

@@ -22,10 +22,12 @@ COPY examples examples
 COPY packages/planbase-client packages/planbase-client
 COPY local local
 COPY cli cli
+COPY web web
+COPY insurance insurance
 COPY src src
 # The committed page is that of the last release. The packages get a layer of their own, which seldom changes.
 # COPY keeps the checkout's permissions, which shut the image's user out if it was made with umask 027.
-RUN bun --no-install src/web/build.ts && rm -r node_modules package-lock.json && chmod -R a+rX .
+RUN bun --no-install web/build.ts && rm -r node_modules package-lock.json && chmod -R a+rX .
 
 FROM oven/bun:${BUN_VERSION}-slim AS planbase
 LABEL org.opencontainers.image.title="Planbase" \

@@ -2,7 +2,7 @@ import { afterAll, expect, test } from 'bun:test';
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { root } from '../src/terminal/program.ts';
+import { root } from '../src/lib/terminal/program.ts';
 import { readEnd } from '../test/support/command.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'planbase-called-in-')));

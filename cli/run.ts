@@ -4,8 +4,8 @@ import { runProgram } from '../src/commands/program.ts';
 import { ExplainedError } from '../src/lib/explained-error.ts';
 import { hidePasswords } from '../src/lib/hide-passwords.ts';
 import { toPrintable } from '../src/lib/printable.ts';
-import { Interrupted } from '../src/terminal/interrupt.ts';
-import { isCheckout, isProduction, program } from '../src/terminal/program.ts';
+import { Interrupted } from '../src/lib/terminal/interrupt.ts';
+import { isCheckout, isProduction, program } from '../src/lib/terminal/program.ts';
 
 /** Runs the command that the arguments of this process name, and exits. */
 export async function runCli(commands: Commands): Promise<never> {

@@ -1,6 +1,6 @@
 // In your own project, import the client from 'planbase-client'.
 import { connect, type Plan, type Planbase, PlanbaseError, take } from '../packages/planbase-client/index.ts';
-import { canonical } from '../src/json/canonical.ts';
+import { canonical } from '../src/lib/json/canonical.ts';
 
 /** Keeps a copy of all plans that its token may see: an export, and then every change after it. */
 export class Follower {

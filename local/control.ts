@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { createConnection } from 'node:net';
 import { dirname } from 'node:path';
 import { ExplainedError } from '../src/lib/explained-error.ts';
-import { hasServers, program } from '../src/terminal/program.ts';
+import { hasServers, program } from '../src/lib/terminal/program.ts';
 import { makeFolder, openInstance } from './instance.ts';
 import type { PartEvent } from './part.ts';
 import {

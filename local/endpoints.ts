@@ -1,7 +1,7 @@
 import { sentinels } from '../src/config/fields.ts';
 import { settings } from '../src/config/settings.ts';
+import { isProduction } from '../src/lib/terminal/program.ts';
 import type { RedisAddress } from '../src/store/connection.ts';
-import { isProduction } from '../src/terminal/program.ts';
 import type { Environment, Instance } from './instance.ts';
 import { rabbitmqPassword } from './secrets.ts';
 

@@ -1,8 +1,8 @@
 import { toReason } from '../src/lib/error-reason.ts';
 import { ExplainedError } from '../src/lib/explained-error.ts';
 import { hidePasswords } from '../src/lib/hide-passwords.ts';
-import type { Print } from '../src/terminal/print.ts';
-import { isProduction, program } from '../src/terminal/program.ts';
+import type { Print } from '../src/lib/terminal/print.ts';
+import { isProduction, program } from '../src/lib/terminal/program.ts';
 import { type Endpoints, type Service, variables } from './endpoints.ts';
 import { describeLoading, redisAnswers } from './engines/redis.ts';
 import { answersOk } from './part.ts';

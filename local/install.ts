@@ -1,5 +1,5 @@
-import { withLock } from '../src/terminal/lock.ts';
-import { type Print, timed } from '../src/terminal/print.ts';
+import { withLock } from '../src/lib/terminal/lock.ts';
+import { type Print, timed } from '../src/lib/terminal/print.ts';
 import type { Service } from './endpoints.ts';
 import { archiveClasses, hasClassArchive } from './engines/class-archive.ts';
 import {

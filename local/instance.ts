@@ -3,7 +3,7 @@ import { chmodSync, existsSync, lstatSync, mkdirSync, readFileSync, statSync } f
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
 import { ExplainedError } from '../src/lib/explained-error.ts';
-import { hasServers, isCheckout, isProduction, root } from '../src/terminal/program.ts';
+import { hasServers, isCheckout, isProduction, root } from '../src/lib/terminal/program.ts';
 import { choosePorts, type InstanceName, isInstanceName, type Ports } from './ports.ts';
 import { readPortBase } from './supervisor/state.ts';
 

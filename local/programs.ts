@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { ExplainedError } from '../src/lib/explained-error.ts';
-import { type Print, timed } from '../src/terminal/print.ts';
+import { type Print, timed } from '../src/lib/terminal/print.ts';
 import { findJava } from './engines/java.ts';
 import { rabbitmqScript } from './engines/rabbitmq.ts';
 import { runCommand } from './run-command.ts';

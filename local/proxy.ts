@@ -1,4 +1,4 @@
-import { isProduction } from '../src/terminal/program.ts';
+import { isProduction } from '../src/lib/terminal/program.ts';
 import { toEndpoints } from './endpoints.ts';
 import { chooseInstance, openInstance } from './instance.ts';
 

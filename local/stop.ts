@@ -1,6 +1,6 @@
 import { existsSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { Print } from '../src/terminal/print.ts';
+import type { Print } from '../src/lib/terminal/print.ts';
 import { stopCompose } from './compose/lifecycle.ts';
 import { tryConnect } from './control.ts';
 import { removeContainersOf } from './engines/containers.ts';

@@ -1,4 +1,4 @@
-import type { Print } from '../src/terminal/print.ts';
+import type { Print } from '../src/lib/terminal/print.ts';
 import { followLogs } from './follow.ts';
 import type { Instance } from './instance.ts';
 import { roleNames } from './parts.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import { join } from 'node:path';
-import { describeFindings, takeTurns } from '../bench/harness/turns.ts';
+import { describeFindings, takeTurns } from './bench/harness/turns.ts';
 
 test('the sides swap places in every turn, and keep their results', async () => {
   const order = [];

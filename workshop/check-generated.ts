@@ -2,11 +2,13 @@
 import { files as postman } from '../contracts/postman/write.ts';
 import { narrowTypes } from '../packages/planbase-client/write-types.ts';
 import { hashName, hashPageSources } from '../src/lib/page-sources.ts';
-import { build } from '../src/web/build.ts';
+import { build } from '../web/build.ts';
 import { listStale } from './stale-files.ts';
+import { renderManifest } from './write-exports.ts';
 import { listOutdated } from './write-version.ts';
 
 const stale = [
+  ...(renderManifest() === (await Bun.file('package.json').text()) ? [] : ['package.json']),
   ...(await listOutdated()).map(([path]) => path),
   ...listStale('packages/planbase-client/generated', { 'types.ts': await narrowTypes() }),
   ...listStale(
@@ -20,9 +22,9 @@ for (const path of stale) console.error(`${path}: not what its sources give; run
 
 const page = { ...(await build()), [hashName]: JSON.stringify(hashPageSources('.')) };
 const isRelease = !/^## Unreleased$/m.test(await Bun.file('CHANGELOG.md').text());
-const hasOldPage = isRelease && listStale('src/web/generated', page).length > 0;
+const hasOldPage = isRelease && listStale('web/generated', page).length > 0;
 if (hasOldPage)
-  console.error('src/web/generated is stale: run npm run version, or add "## Unreleased" to CHANGELOG.md');
+  console.error('web/generated is stale: run npm run version, or add "## Unreleased" to CHANGELOG.md');
 
 const checks = [['generator/main.ts', 'generate'], ['workshop/write-commands.ts']].map((args) =>
   Bun.spawnSync([process.execPath, ...args, '--check'], { stdio: ['ignore', 'inherit', 'inherit'] }),

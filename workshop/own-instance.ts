@@ -4,7 +4,7 @@ import { testElasticsearchVariable } from '../local/endpoints.ts';
 import { InstanceInUseError, type StartOptions, startInstance } from '../local/start.ts';
 import { stopInstance } from '../local/stop.ts';
 import { ExplainedError } from '../src/lib/explained-error.ts';
-import { unlessAborted } from '../src/terminal/interrupt.ts';
+import { unlessAborted } from '../src/lib/terminal/interrupt.ts';
 import { withEmptyElasticsearch } from './external-elasticsearch.ts';
 import { keepLogs } from './reports.ts';
 

@@ -1,7 +1,7 @@
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Instance, makeFolder } from '../local/instance.ts';
-import type { Print } from '../src/terminal/print.ts';
+import type { Print } from '../src/lib/terminal/print.ts';
 
 /** Returns the folder for reports and logs, which `down --purge` keeps. */
 export function reportFolder({ top }: Instance): string {

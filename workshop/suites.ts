@@ -65,13 +65,18 @@ export const suites: readonly Suite[] = [
   command('arrows', 30, ['npm', 'run', '--silent', 'arrows']),
   command('generated', 30, ['bun', 'workshop/check-generated.ts']),
   tests('contract', 60, ['test/contract'], { tools: [oasdiff] }),
-  tests('unit', 150, ['src', 'generator', 'local', 'cli', 'workshop', 'load', 'packages'], {
-    tools: [jsonSchemaSuite],
-    programs: ['openssl', 'git'],
-  }),
+  tests(
+    'unit',
+    150,
+    ['src', 'insurance', 'web', 'generator', 'local', 'cli', 'workshop', 'load', 'packages'],
+    {
+      tools: [jsonSchemaSuite],
+      programs: ['openssl', 'git'],
+    },
+  ),
   tests('patterns', 90, ['test/patterns']),
   tests('published', 480, ['test/published'], { lane: 'late', programs: ['chromium'] }),
-  tests('model', 240, ['model'], { long: true }),
+  tests('model', 240, ['workshop/model'], { long: true }),
   // It starts its own Redis, which is installed with the other engines.
   onEngines('store', 120, { lane: 'background', isRepeated: true }),
   // It needs an index without other plans.

@@ -1,8 +1,8 @@
 /** The spreadsheet that `census` and `renewals` read, and the workbook that they write. */
 import { existsSync, realpathSync } from 'node:fs';
+import type { Sheet } from '../../insurance/sheets/sheet.ts';
+import { writeWorkbook } from '../../insurance/sheets/write-workbook.ts';
 import { UsageError } from '../../src/commands/command.ts';
-import type { Sheet } from '../../src/insurance/sheets/sheet.ts';
-import { writeWorkbook } from '../../src/insurance/sheets/write-workbook.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { hidePasswords } from '../../src/lib/hide-passwords.ts';
 import { toPrintable } from '../../src/lib/printable.ts';

@@ -1,13 +1,12 @@
 /** The review of a spreadsheet's columns in the terminal, for `census` and `renewals`. */
 
-import { type Options, UsageError, type Values } from '../../src/commands/command.ts';
 import {
   addSaved,
   type Correction,
   ignore,
   parseSaved,
-} from '../../src/insurance/people-files/census/corrections.ts';
-import type { Corrections } from '../../src/insurance/people-files/census/open-census.ts';
+} from '../../insurance/people-files/census/corrections.ts';
+import type { Corrections } from '../../insurance/people-files/census/open-census.ts';
 import {
   describeLayout,
   describeLeftOut,
@@ -16,10 +15,11 @@ import {
   type Review,
   ReviewError,
   type ReviewedColumn,
-} from '../../src/insurance/people-files/census/review.ts';
+} from '../../insurance/people-files/census/review.ts';
+import { type Options, UsageError, type Values } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { table } from '../../src/terminal/print.ts';
+import { table } from '../../src/lib/terminal/print.ts';
 import { userPath } from '../user-path.ts';
 
 export const reviewOptions = {

@@ -1,9 +1,9 @@
-import { findChangeSet } from '../../src/change-sets/find.ts';
-import type { Send, Written } from '../../src/change-sets/history.ts';
+import { findChangeSet } from '../../src/client/change-sets/find.ts';
+import type { Send, Written } from '../../src/client/change-sets/history.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { count } from '../../src/lib/count.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { program } from '../../src/terminal/program.ts';
+import { program } from '../../src/lib/terminal/program.ts';
 
 /** Returns the writes of the change set that the user has named, newest first. Throws if that is not exactly one. */
 export async function findWrites(send: Send, changeSet: string, org: string | undefined): Promise<Written[]> {

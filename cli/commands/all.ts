@@ -1,6 +1,6 @@
 import { maintenanceCommands, serviceCommands } from '../../src/commands/all.ts';
 import type { Commands } from '../../src/commands/command.ts';
-import { isProduction } from '../../src/terminal/program.ts';
+import { isProduction } from '../../src/lib/terminal/program.ts';
 import { onInstance } from './on-instance.ts';
 
 /** Commands that work without servers, on published folders. `cli/launch/package-sets.mjs` lists them, too. */

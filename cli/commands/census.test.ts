@@ -2,10 +2,10 @@ import { afterAll, expect, test } from 'bun:test';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { quoteSmallGroup } from '../../src/insurance/rules/group/small-group.ts';
-import { makeMarket, makePlan } from '../../src/insurance/rules/market.fixture.ts';
-import { textOf } from '../../src/insurance/sheets/row.ts';
-import { openTables } from '../../src/insurance/sheets/table.ts';
+import { quoteSmallGroup } from '../../insurance/rules/group/small-group.ts';
+import { makeMarket, makePlan } from '../../insurance/rules/market.fixture.ts';
+import { textOf } from '../../insurance/sheets/row.ts';
+import { openTables } from '../../insurance/sheets/table.ts';
 import { inTurns } from '../../src/lib/in-turns.ts';
 
 const market = makeMarket([makePlan('Silver', { 0: 200, 21: 400 }, { market: 'Small Group' })]);

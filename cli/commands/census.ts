@@ -1,5 +1,4 @@
-import { defineCommand, UsageError, type Values } from '../../src/commands/command.ts';
-import { readCensus } from '../../src/insurance/people-files/census/read-census.ts';
+import { readCensus } from '../../insurance/people-files/census/read-census.ts';
 import {
   describeCensus,
   describeMedicare,
@@ -8,14 +7,15 @@ import {
   listWarnings,
   type Report,
   toReportSheets,
-} from '../../src/insurance/people-files/census/report.ts';
-import { type Terms, toGroupRequest } from '../../src/insurance/people-files/census/terms.ts';
-import { toMoney } from '../../src/insurance/rules/care/cost-sharing.ts';
-import { readAmount, readDay, readNumber } from '../../src/insurance/sheets/cells.ts';
+} from '../../insurance/people-files/census/report.ts';
+import { type Terms, toGroupRequest } from '../../insurance/people-files/census/terms.ts';
+import { toMoney } from '../../insurance/rules/care/cost-sharing.ts';
+import { readAmount, readDay, readNumber } from '../../insurance/sheets/cells.ts';
+import { defineCommand, UsageError, type Values } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
+import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
 import type { GroupQuote } from '../../src/plan/types.ts';
-import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { openFiles } from '../census/files.ts';
 import { printLines, readWithReview, reviewOptions, shorten } from '../census/review.ts';
 import { explainRefusal, fromOption, openQuoterOrExamples } from '../quote/quoter.ts';

@@ -1,12 +1,23 @@
 import { chooseInstance } from '../../local/instance.ts';
-import { describeCounts } from '../../src/change-sets/describe.ts';
-import { type ChangeSet, listChangeSets, type Send, type Written } from '../../src/change-sets/history.ts';
-import { type Listed, readUndone, toKey, toListed, type Undone } from '../../src/change-sets/undone.ts';
+import { describeCounts } from '../../src/client/change-sets/describe.ts';
+import {
+  type ChangeSet,
+  listChangeSets,
+  type Send,
+  type Written,
+} from '../../src/client/change-sets/history.ts';
+import {
+  type Listed,
+  readUndone,
+  toKey,
+  toListed,
+  type Undone,
+} from '../../src/client/change-sets/undone.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { onInterrupt } from '../../src/terminal/interrupt.ts';
-import { table } from '../../src/terminal/print.ts';
-import { program } from '../../src/terminal/program.ts';
+import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
+import { table } from '../../src/lib/terminal/print.ts';
+import { program } from '../../src/lib/terminal/program.ts';
 import { findWrites } from '../change-sets/find-writes.ts';
 import { type Api, get, toSend } from '../import/api.ts';
 import { apiOptions, openApi } from './api-options.ts';

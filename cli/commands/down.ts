@@ -1,8 +1,8 @@
 import { chooseInstance } from '../../local/instance.ts';
 import { stopInstance } from '../../local/stop.ts';
 import { defineCommand } from '../../src/commands/command.ts';
-import { withLock } from '../../src/terminal/lock.ts';
-import { program } from '../../src/terminal/program.ts';
+import { withLock } from '../../src/lib/terminal/lock.ts';
+import { program } from '../../src/lib/terminal/program.ts';
 
 export const down = defineCommand(
   'down',

@@ -2,7 +2,7 @@ import { tryConnect } from '../../local/control.ts';
 import { endpointVariables, toEndpoints } from '../../local/endpoints.ts';
 import { chooseInstance } from '../../local/instance.ts';
 import { defineCommand } from '../../src/commands/command.ts';
-import { program } from '../../src/terminal/program.ts';
+import { program } from '../../src/lib/terminal/program.ts';
 
 export const env = defineCommand(
   'env',

@@ -2,7 +2,7 @@ import { chooseInstance } from '../../local/instance.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { withFiles } from '../../src/config/files.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { onInterrupt } from '../../src/terminal/interrupt.ts';
+import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
 import { loadExamples } from '../up/load-examples.ts';
 import { apiOptions, openApi } from './api-options.ts';
 

@@ -2,7 +2,7 @@ import { afterAll, beforeEach, expect, test } from 'bun:test';
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { makePlan } from '../../src/insurance/rules/document/make.ts';
+import { makePlan } from '../../insurance/rules/document/make.ts';
 import { planNumber } from '../../test/support/plans.ts';
 
 const plans = [2025, 2026].map((planYear) =>

@@ -1,8 +1,8 @@
 import { chooseInstance } from '../../local/instance.ts';
-import { newId } from '../../src/change-sets/names.ts';
+import { newId } from '../../src/client/change-sets/names.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { onInterrupt } from '../../src/terminal/interrupt.ts';
+import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
 import { readingOptions, toPaths, toReading } from '../import/reading.ts';
 import { runImport, waitOption } from '../import/run-import.ts';
 import { userPath } from '../user-path.ts';

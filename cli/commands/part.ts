@@ -5,7 +5,7 @@ import { usesCompose } from '../../local/engines/engine-kind.ts';
 import { chooseInstance } from '../../local/instance.ts';
 import { type Command, type Content, defineCommand } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { program } from '../../src/terminal/program.ts';
+import { program } from '../../src/lib/terminal/program.ts';
 
 const part = ['<part>', `A name from ${program} status, such as relay or es02.`] as const;
 const signal = ['[signal]', 'The signal, such as TERM or SIGSTOP. Default: SIGKILL.'] as const;

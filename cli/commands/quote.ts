@@ -1,10 +1,10 @@
+import { quotePolicy } from '../../insurance/rules/quote/policy.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
-import { quotePolicy } from '../../src/insurance/rules/quote/policy.ts';
 import { findNow } from '../../src/lib/days.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
+import { onInterrupt, unlessAborted } from '../../src/lib/terminal/interrupt.ts';
 import type { Quote, QuoteRequest } from '../../src/plan/types.ts';
-import { onInterrupt, unlessAborted } from '../../src/terminal/interrupt.ts';
 import { quoteAsAdvised } from '../quote/advise.ts';
 import { addDrugs, noteLeftOutDrugs } from '../quote/drugs.ts';
 import { describeQuote } from '../quote/print.ts';

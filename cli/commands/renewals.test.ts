@@ -2,9 +2,9 @@ import { afterAll, expect, test } from 'bun:test';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createPublishedApi } from '../../src/insurance/published/fetch.ts';
-import { textOf } from '../../src/insurance/sheets/row.ts';
-import { openTables } from '../../src/insurance/sheets/table.ts';
+import { createPublishedApi } from '../../insurance/published/fetch.ts';
+import { textOf } from '../../insurance/sheets/row.ts';
+import { openTables } from '../../insurance/sheets/table.ts';
 import { publishExamples } from '../publish/from-examples.ts';
 
 const published = createPublishedApi(await publishExamples('example.com'));

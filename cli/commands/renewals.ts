@@ -1,17 +1,17 @@
-import { defineCommand, UsageError } from '../../src/commands/command.ts';
-import { describeClient, listGroups, needsCall } from '../../src/insurance/people-files/book/groups.ts';
-import { readBook } from '../../src/insurance/people-files/book/read-book.ts';
-import { type Renewed, renewBook } from '../../src/insurance/people-files/book/renew-book.ts';
+import { describeClient, listGroups, needsCall } from '../../insurance/people-files/book/groups.ts';
+import { readBook } from '../../insurance/people-files/book/read-book.ts';
+import { type Renewed, renewBook } from '../../insurance/people-files/book/renew-book.ts';
 import {
   describeRenewals,
   listNotes,
   listProblems,
   listWarnings,
   toRenewalSheets,
-} from '../../src/insurance/people-files/book/report.ts';
+} from '../../insurance/people-files/book/report.ts';
+import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
 import type { Quote } from '../../src/plan/types.ts';
-import { onInterrupt } from '../../src/terminal/interrupt.ts';
 import { openFiles } from '../census/files.ts';
 import { printLines, readWithReview, reviewOptions, shorten } from '../census/review.ts';
 import { explainRefusal, fromOption, openQuoterOrExamples } from '../quote/quoter.ts';

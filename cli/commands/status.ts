@@ -8,8 +8,8 @@ import { findPrimary } from '../../local/replicas.ts';
 import { listRunning } from '../../local/stop.ts';
 import { readState } from '../../local/supervisor/state.ts';
 import { defineCommand } from '../../src/commands/command.ts';
-import { table } from '../../src/terminal/print.ts';
-import { program } from '../../src/terminal/program.ts';
+import { table } from '../../src/lib/terminal/print.ts';
+import { program } from '../../src/lib/terminal/program.ts';
 
 const notRunning = 3; // As in systemctl(1).
 

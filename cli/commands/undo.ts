@@ -1,18 +1,18 @@
+import { readUndoEffect } from '../../insurance/plan-files/change-sets/credits.ts';
+import { listCaveats, Undo, type UndoResult } from '../../insurance/plan-files/change-sets/undo.ts';
 import { chooseInstance } from '../../local/instance.ts';
 import {
   countUndone,
   describeConflict,
   describeUndo,
   readGapWarning,
-} from '../../src/change-sets/describe.ts';
+} from '../../src/client/change-sets/describe.ts';
 import { defineCommand, exitCodes, UsageError } from '../../src/commands/command.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
-import { readUndoEffect } from '../../src/insurance/plan-files/change-sets/credits.ts';
-import { listCaveats, Undo, type UndoResult } from '../../src/insurance/plan-files/change-sets/undo.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { onInterrupt } from '../../src/terminal/interrupt.ts';
-import { program } from '../../src/terminal/program.ts';
+import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
+import { program } from '../../src/lib/terminal/program.ts';
 import { findWrites } from '../change-sets/find-writes.ts';
 import { toSend } from '../import/api.ts';
 import { apiOptions, openApi } from './api-options.ts';

@@ -7,10 +7,10 @@ import { defineCommand, type Options, type Values } from '../../src/commands/com
 import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { hidePasswords } from '../../src/lib/hide-passwords.ts';
-import { onInterrupt, untilAborted } from '../../src/terminal/interrupt.ts';
-import { type Print, seconds, table } from '../../src/terminal/print.ts';
-import { program } from '../../src/terminal/program.ts';
-import { throwUnreachable } from '../../src/terminal/unreachable.ts';
+import { onInterrupt, untilAborted } from '../../src/lib/terminal/interrupt.ts';
+import { type Print, seconds, table } from '../../src/lib/terminal/print.ts';
+import { program } from '../../src/lib/terminal/program.ts';
+import { throwUnreachable } from '../../src/lib/terminal/unreachable.ts';
 import { exampleState, exampleYears } from '../examples/market.ts';
 import { exampleQuote } from '../examples.ts';
 import { findOrg, withToken } from '../sign-in/me.ts';

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { chooseInstance } from '../../local/instance.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { findNow } from '../../src/lib/days.ts';
-import { onInterrupt } from '../../src/terminal/interrupt.ts';
+import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
 import { downloadOptions, toDownloadFolder } from '../fetch/options.ts';
 import { addressOptions, listDrugSources } from '../fetch/sources.ts';
 import { readingOptions } from '../import/reading.ts';

@@ -1,7 +1,7 @@
 import { chooseInstance } from '../../local/instance.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { onInterrupt } from '../../src/terminal/interrupt.ts';
+import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
 import { findOrgAnyway } from '../sign-in/me.ts';
 import { verifyInstallation } from '../verify/verify-installation.ts';
 import { apiOptions, openApi } from './api-options.ts';

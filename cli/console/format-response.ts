@@ -1,4 +1,4 @@
-import { table } from '../../src/terminal/print.ts';
+import { table } from '../../src/lib/terminal/print.ts';
 import type { ConsoleResponse } from './send.ts';
 
 /** `SearchResult` of the contract. */

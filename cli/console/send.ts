@@ -1,6 +1,6 @@
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type ConsoleRequest, toSearchBody } from '../../src/lib/kibana-console.ts';
-import { throwUnreachable } from '../../src/terminal/unreachable.ts';
+import { throwUnreachable } from '../../src/lib/terminal/unreachable.ts';
 import { refuseWrongUrl } from '../wrong-url.ts';
 
 export interface Destination {

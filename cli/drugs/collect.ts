@@ -3,9 +3,9 @@
  * insurer gets lists only if every file that names it was read to the end.
  */
 
-import type { Chunks } from '../../src/files/decode.ts';
-import { getOrAdd } from '../../src/insurance/plan-files/cms/values.ts';
-import { ListBuilder } from '../../src/insurance/rules/drugs/list-builder.ts';
+import { getOrAdd } from '../../insurance/plan-files/cms/values.ts';
+import { ListBuilder } from '../../insurance/rules/drugs/list-builder.ts';
+import type { Chunks } from '../../src/client/files/decode.ts';
 import { findNow } from '../../src/lib/days.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { DrugLists } from '../../src/plan/types.ts';

@@ -1,7 +1,7 @@
 /** Tells drug lists and RxTerms from the other files of an import, by their content. */
 import { basename } from 'node:path';
-import { type Chunks, peek, toUtf8 } from '../../src/files/decode.ts';
-import { openZip } from '../../src/insurance/sheets/zip.ts';
+import { openZip } from '../../insurance/sheets/zip.ts';
+import { type Chunks, peek, toUtf8 } from '../../src/client/files/decode.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { ListFile } from './collect.ts';
 import { type DrugOptions, type DrugSource, type DrugTarget, importDrugs } from './import-drugs.ts';

@@ -1,9 +1,9 @@
 /** Stores drug lists and drug names, in an API or a published folder, and says which insurers have a list. */
 
 import { isDeepStrictEqual } from 'node:util';
+import { type Catalog, toCatalog } from '../../insurance/rules/drugs/catalog.ts';
+import { findListFaults } from '../../insurance/rules/drugs/lists.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
-import { type Catalog, toCatalog } from '../../src/insurance/rules/drugs/catalog.ts';
-import { findListFaults } from '../../src/insurance/rules/drugs/lists.ts';
 import { count } from '../../src/lib/count.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { groupBy } from '../../src/lib/group-by.ts';

@@ -1,8 +1,8 @@
 /** The insurers and medical plans that drug lists can belong to. */
 
-import { getOrAdd } from '../../src/insurance/plan-files/cms/values.ts';
-import { parsePlanId } from '../../src/insurance/rules/drugs/lists.ts';
-import { toPlanId } from '../../src/insurance/rules/renewal/crosswalk.ts';
+import { getOrAdd } from '../../insurance/plan-files/cms/values.ts';
+import { parsePlanId } from '../../insurance/rules/drugs/lists.ts';
+import { toPlanId } from '../../insurance/rules/renewal/crosswalk.ts';
 import { findKind } from '../../src/plan/kind.ts';
 import type { Plan } from '../../src/plan/types.ts';
 

@@ -1,8 +1,8 @@
 /** Streams the records of a `drugs.json`, as CMS specifies it in CMSgov/QHP-provider-formulary-APIs. */
 
-import { type Chunks, peek, toUtf8 } from '../../src/files/decode.ts';
-import { splitJson } from '../../src/files/split-json.ts';
-import type { Terms } from '../../src/insurance/rules/drugs/lists.ts';
+import type { Terms } from '../../insurance/rules/drugs/lists.ts';
+import { type Chunks, peek, toUtf8 } from '../../src/client/files/decode.ts';
+import { splitJson } from '../../src/client/files/split-json.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { beginningBytes, nameOtherFile } from './other-files.ts';
 

@@ -1,14 +1,14 @@
 /** Applies the tests of plausibility to an insurer's new lists, and words what they find. */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Catalog } from '../../src/insurance/rules/drugs/catalog.ts';
+import type { Catalog } from '../../insurance/rules/drugs/catalog.ts';
 import {
   commonGenerics,
   dropDoubtfulTiers,
   findLosses,
   findShortLists,
   type Shortfall,
-} from '../../src/insurance/rules/drugs/plausibility.ts';
+} from '../../insurance/rules/drugs/plausibility.ts';
 import { count } from '../../src/lib/count.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { groupBy } from '../../src/lib/group-by.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { toCatalog } from '../../src/insurance/rules/drugs/catalog.ts';
+import { toCatalog } from '../../insurance/rules/drugs/catalog.ts';
 import { readRxTerms } from './rxterms.ts';
 
 const columns =

@@ -1,10 +1,10 @@
 /** Reads a release of RxTerms, in which the National Library of Medicine names each drug and links brands to generics. */
 
-import { type Chunks, readText } from '../../src/files/decode.ts';
-import { type DrugName, toMedicine } from '../../src/insurance/rules/drugs/catalog.ts';
-import { salts, toWords } from '../../src/insurance/rules/drugs/label-words.ts';
-import { parseCsv } from '../../src/insurance/sheets/csv.ts';
-import { textOf } from '../../src/insurance/sheets/row.ts';
+import { type DrugName, toMedicine } from '../../insurance/rules/drugs/catalog.ts';
+import { salts, toWords } from '../../insurance/rules/drugs/label-words.ts';
+import { parseCsv } from '../../insurance/sheets/csv.ts';
+import { textOf } from '../../insurance/sheets/row.ts';
+import { type Chunks, readText } from '../../src/client/files/decode.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
 import type { DrugNames } from '../../src/plan/types.ts';

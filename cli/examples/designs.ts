@@ -1,7 +1,7 @@
 /** The cost sharing of the example market's plans. All amounts are made up. */
 
-import { findDesignLaw } from '../../src/insurance/rules/checks/design-law.ts';
-import type { BenefitDraft } from '../../src/insurance/rules/document/make.ts';
+import { findDesignLaw } from '../../insurance/rules/checks/design-law.ts';
+import type { BenefitDraft } from '../../insurance/rules/document/make.ts';
 import type { Variant } from '../../src/plan/id.ts';
 
 export interface Design {

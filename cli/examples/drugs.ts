@@ -1,6 +1,6 @@
 /** Drug lists for the example market. The drugs and their RxNorm codes are real; every tier and restriction is made up. */
-import { ListBuilder } from '../../src/insurance/rules/drugs/list-builder.ts';
-import type { Terms } from '../../src/insurance/rules/drugs/lists.ts';
+import { ListBuilder } from '../../insurance/rules/drugs/list-builder.ts';
+import type { Terms } from '../../insurance/rules/drugs/lists.ts';
 import type { DrugLists, DrugNames } from '../../src/plan/types.ts';
 import type { Insurer } from '../drugs/insurers.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
-import { checkPlan } from '../../src/insurance/rules/checks/check-plan.ts';
-import { toPlanKey } from '../../src/insurance/rules/checks/variants.ts';
+import { checkPlan } from '../../insurance/rules/checks/check-plan.ts';
+import { toPlanKey } from '../../insurance/rules/checks/variants.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
 import { makeExampleMarket } from './market.ts';
 import { isUnchanged } from './recognize.ts';

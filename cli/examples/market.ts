@@ -1,8 +1,8 @@
 /** A made-up but complete market in five Texas counties, for two years. The same input always gives the same plans. */
 
-import { ageCurve } from '../../src/insurance/rules/checks/age-curve.ts';
-import { makePlan, type PlanDraft } from '../../src/insurance/rules/document/make.ts';
-import { ageBands } from '../../src/insurance/rules/rating/premium.ts';
+import { ageCurve } from '../../insurance/rules/checks/age-curve.ts';
+import { makePlan, type PlanDraft } from '../../insurance/rules/document/make.ts';
+import { ageBands } from '../../insurance/rules/rating/premium.ts';
 import type { Variant } from '../../src/plan/id.ts';
 import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
 import type { Plan, Premium } from '../../src/plan/types.ts';

@@ -1,6 +1,6 @@
 /** Recognizes stored example plans, whichever release wrote them. */
 import { isDeepStrictEqual } from 'node:util';
-import { areSameRates } from '../../src/insurance/rules/document/stated-rates.ts';
+import { areSameRates } from '../../insurance/rules/document/stated-rates.ts';
 import type { Plan } from '../../src/plan/types.ts';
 
 export const fictional = { fictional: 'Yes' };

@@ -1,4 +1,4 @@
-import { openZip } from '../../src/insurance/sheets/zip.ts';
+import { openZip } from '../../insurance/sheets/zip.ts';
 import { Absence } from './download.ts';
 
 /** Throws unless a downloaded file can be what its name says: a server may answer 200 with an error page. */

@@ -1,8 +1,8 @@
 /** Copies a user's table of rating areas, so that a folder can be updated on a machine that lacks the file. */
 
-import { recognize } from '../../src/insurance/plan-files/cms/kinds.ts';
-import { visitRows } from '../../src/insurance/plan-files/cms/rows.ts';
-import { openTables } from '../../src/insurance/sheets/table.ts';
+import { recognize } from '../../insurance/plan-files/cms/kinds.ts';
+import { visitRows } from '../../insurance/plan-files/cms/rows.ts';
+import { openTables } from '../../insurance/sheets/table.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 
 /** The folder is public, so the copy has no other columns. */

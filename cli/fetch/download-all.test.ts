@@ -1,7 +1,7 @@
 import { expect, spyOn, test } from 'bun:test';
 import { basename } from 'node:path';
 import { zipSync } from 'fflate';
-import { makeExchangeTables } from '../../src/insurance/plan-files/cms/state-exchanges.fixture.ts';
+import { makeExchangeTables } from '../../insurance/plan-files/cms/state-exchanges.fixture.ts';
 import { makeFolder } from '../../test/support/at-end.ts';
 import { downloadAll } from './download-all.ts';
 import { FileServer } from './file-server.fixture.ts';

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { readdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { readText } from '../../src/files/decode.ts';
+import { readText } from '../../src/client/files/decode.ts';
 import { atEnd, makeFolder } from '../../test/support/at-end.ts';
 import { toDrugsJson } from '../drugs/drugs-json.fixture.ts';
 import { followIndexes, readIndexUrls, usualLimits } from './drug-indexes.ts';

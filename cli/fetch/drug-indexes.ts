@@ -1,13 +1,13 @@
 /** Follows the insurers' indexes to their `drugs.json` files. Third parties write these URLs and what is behind them. */
 import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { recognize } from '../../insurance/plan-files/cms/kinds.ts';
+import { getOrAdd } from '../../insurance/plan-files/cms/values.ts';
+import { readRows } from '../../insurance/sheets/header.ts';
+import { textOf } from '../../insurance/sheets/row.ts';
+import { openTables } from '../../insurance/sheets/table.ts';
+import { readText } from '../../src/client/files/decode.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
-import { readText } from '../../src/files/decode.ts';
-import { recognize } from '../../src/insurance/plan-files/cms/kinds.ts';
-import { getOrAdd } from '../../src/insurance/plan-files/cms/values.ts';
-import { readRows } from '../../src/insurance/sheets/header.ts';
-import { textOf } from '../../src/insurance/sheets/row.ts';
-import { openTables } from '../../src/insurance/sheets/table.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { groupBy } from '../../src/lib/group-by.ts';

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { sayDetail } from '../../src/commands/details.ts';
-import { withLock } from '../../src/terminal/lock.ts';
+import { withLock } from '../../src/lib/terminal/lock.ts';
 import { sortFiles } from '../drugs/drug-files.ts';
 import { type DrugOptions, type DrugTarget, importDrugs } from '../drugs/import-drugs.ts';
 import { downloadAll } from './download-all.ts';

@@ -1,5 +1,5 @@
 /** Downloads and checks the files of a plan year. Needs no running Planbase. */
-import { unlessAborted } from '../../src/terminal/interrupt.ts';
+import { unlessAborted } from '../../src/lib/terminal/interrupt.ts';
 import { type ByHand, type Downloads, downloadAll, toCommandLine } from './download-all.ts';
 import { listPlans } from './list-plans.ts';
 import type { FileSet } from './sources.ts';

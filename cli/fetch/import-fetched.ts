@@ -1,10 +1,11 @@
 /** Imports downloaded files, and tells whether they have given Planbase plans to quote. */
+
+import { MissingRatingAreas } from '../../insurance/plan-files/cms/single-areas.ts';
+import { toPlanPath } from '../../src/client/writes/send.ts';
 import { sayDetail } from '../../src/commands/details.ts';
-import { MissingRatingAreas } from '../../src/insurance/plan-files/cms/single-areas.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toObjectId } from '../../src/plan/id.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { toPlanPath } from '../../src/writes/send.ts';
 import { get } from '../import/api.ts';
 import type { ImportOptions } from '../import/options.ts';
 import type { Fetched } from './fetch-files.ts';

@@ -1,8 +1,8 @@
-import { recognize } from '../../src/insurance/plan-files/cms/kinds.ts';
-import { getOrAdd } from '../../src/insurance/plan-files/cms/values.ts';
-import { readBatches } from '../../src/insurance/sheets/header.ts';
-import { textOf } from '../../src/insurance/sheets/row.ts';
-import { openTables } from '../../src/insurance/sheets/table.ts';
+import { recognize } from '../../insurance/plan-files/cms/kinds.ts';
+import { getOrAdd } from '../../insurance/plan-files/cms/values.ts';
+import { readBatches } from '../../insurance/sheets/header.ts';
+import { textOf } from '../../insurance/sheets/row.ts';
+import { openTables } from '../../insurance/sheets/table.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { states as stateNames, toState } from '../../src/plan/states.ts';
 import type { FileSet } from './sources.ts';

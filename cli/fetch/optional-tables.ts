@@ -1,14 +1,14 @@
 /** Finds optional tables that cannot be read. They count as missing, so that they do not stop the plans. */
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { type NamedFile, nameOf } from '../../src/files/decode.ts';
-import { requireColumns } from '../../src/insurance/plan-files/cms/choose-files.ts';
-import { findPlanYear } from '../../src/insurance/plan-files/cms/crosswalk.ts';
-import { type CmsFile, type CmsKind, recognize } from '../../src/insurance/plan-files/cms/kinds.ts';
-import { readBatches } from '../../src/insurance/sheets/header.ts';
-import { nameTable } from '../../src/insurance/sheets/row.ts';
-import { openTables } from '../../src/insurance/sheets/table.ts';
-import { openZip } from '../../src/insurance/sheets/zip.ts';
+import { requireColumns } from '../../insurance/plan-files/cms/choose-files.ts';
+import { findPlanYear } from '../../insurance/plan-files/cms/crosswalk.ts';
+import { type CmsFile, type CmsKind, recognize } from '../../insurance/plan-files/cms/kinds.ts';
+import { readBatches } from '../../insurance/sheets/header.ts';
+import { nameTable } from '../../insurance/sheets/row.ts';
+import { openTables } from '../../insurance/sheets/table.ts';
+import { openZip } from '../../insurance/sheets/zip.ts';
+import { type NamedFile, nameOf } from '../../src/client/files/decode.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 
 type Kind = CmsKind['name'];

@@ -1,5 +1,5 @@
 import { findNow } from '../../src/lib/days.ts';
-import { program } from '../../src/terminal/program.ts';
+import { program } from '../../src/lib/terminal/program.ts';
 import type { DrugTarget } from '../drugs/import-drugs.ts';
 import type { Reading } from '../import/options.ts';
 import { toDrugTarget } from '../publish/drug-target.ts';

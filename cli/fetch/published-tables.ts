@@ -3,12 +3,12 @@
  * A market keeps its crosswalk and ZIP codes without such help.
  */
 import { join } from 'node:path';
+import { getOrAdd } from '../../insurance/plan-files/cms/values.ts';
+import { findHiosId } from '../../insurance/plan-files/comparison/market-change.ts';
+import { isFromCms } from '../../insurance/plan-files/imported-plan.ts';
+import type { Folder } from '../../insurance/published/folder.ts';
+import { toCsv } from '../../insurance/sheets/csv.ts';
 import { sayDetail } from '../../src/commands/details.ts';
-import { getOrAdd } from '../../src/insurance/plan-files/cms/values.ts';
-import { findHiosId } from '../../src/insurance/plan-files/comparison/market-change.ts';
-import { isFromCms } from '../../src/insurance/plan-files/imported-plan.ts';
-import type { Folder } from '../../src/insurance/published/folder.ts';
-import { toCsv } from '../../src/insurance/sheets/csv.ts';
 import { findKind } from '../../src/plan/kind.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { readPlans } from '../publish/published-plans.ts';

@@ -3,11 +3,11 @@
  * so it has no address, no path and no option that overrides a safeguard. A token can hide in any part of an address.
  */
 import { join } from 'node:path';
-import { isFromCms } from '../../src/insurance/plan-files/imported-plan.ts';
-import type { Folder } from '../../src/insurance/published/folder.ts';
-import { type MarketEntry, manifestPath } from '../../src/insurance/published/format.ts';
-import { isObject, type Json } from '../../src/json/value.ts';
+import { isFromCms } from '../../insurance/plan-files/imported-plan.ts';
+import type { Folder } from '../../insurance/published/folder.ts';
+import { type MarketEntry, manifestPath } from '../../insurance/published/format.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { isObject, type Json } from '../../src/lib/json/value.ts';
 import { states as stateNames } from '../../src/plan/states.ts';
 import type { Site } from '../publish/site.ts';
 import { isAreaCopy } from './copy-areas.ts';

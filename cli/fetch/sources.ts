@@ -1,7 +1,7 @@
 /** The public files of a plan year, and where they are published. */
 
+import { hasOwnExchange } from '../../insurance/rules/enrollment/exchanges.ts';
 import { type Options, UsageError } from '../../src/commands/command.ts';
-import { hasOwnExchange } from '../../src/insurance/rules/enrollment/exchanges.ts';
 import { findNow } from '../../src/lib/days.ts';
 import { states as stateNames } from '../../src/plan/states.ts';
 import { nameArchive, ownSources } from './exchanges.ts';

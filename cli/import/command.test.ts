@@ -2,13 +2,13 @@ import { afterAll, beforeEach, expect, setDefaultTimeout, spyOn, test } from 'bu
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { makeVariants } from '../../insurance/rules/checks/variants.fixture.ts';
 import { openInstance } from '../../local/instance.ts';
-import { newUndoId } from '../../src/change-sets/names.ts';
+import { newUndoId } from '../../src/client/change-sets/names.ts';
 import { type LineDocument, readLine } from '../../src/handlers/imports/read-line.ts';
 import { objectOwned, outdated } from '../../src/handlers/problems.ts';
-import { makeVariants } from '../../src/insurance/rules/checks/variants.fixture.ts';
-import { readLines } from '../../src/json/lines.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { readLines } from '../../src/lib/json/lines.ts';
 import { problem } from '../../src/routes/answer.ts';
 import { planNumber } from '../../test/support/plans.ts';
 import { importPlans } from '../commands/import.ts';

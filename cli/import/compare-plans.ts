@@ -1,7 +1,7 @@
-import { describeDeclaration } from '../../src/insurance/plan-files/declarations.ts';
-import type { Step } from '../../src/insurance/plan-files/steps.ts';
-import { type ChangeLine, describeChanges, writeLine } from '../../src/insurance/rules/document/describe.ts';
-import type { Line } from '../../src/json/lines.ts';
+import { describeDeclaration } from '../../insurance/plan-files/declarations.ts';
+import type { Step } from '../../insurance/plan-files/steps.ts';
+import { type ChangeLine, describeChanges, writeLine } from '../../insurance/rules/document/describe.ts';
+import type { Line } from '../../src/lib/json/lines.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { ExportedPlans } from './exported-plans.ts';

@@ -1,13 +1,13 @@
-import type { Send } from '../../src/change-sets/history.ts';
 import {
   maxComparedPlans,
   readCreditEffect,
   tooManyPlans,
-} from '../../src/insurance/plan-files/change-sets/credits.ts';
-import { isWritten } from '../../src/insurance/plan-files/decision.ts';
-import type { Step } from '../../src/insurance/plan-files/steps.ts';
-import { mayMoveBenchmark } from '../../src/insurance/rules/checks/credit-effect.ts';
-import type { PlanChange } from '../../src/insurance/rules/checks/plan-change.ts';
+} from '../../insurance/plan-files/change-sets/credits.ts';
+import { isWritten } from '../../insurance/plan-files/decision.ts';
+import type { Step } from '../../insurance/plan-files/steps.ts';
+import { mayMoveBenchmark } from '../../insurance/rules/checks/credit-effect.ts';
+import type { PlanChange } from '../../insurance/rules/checks/plan-change.ts';
+import type { Send } from '../../src/client/change-sets/history.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 
 /** Passes the steps of a dry run on, and then prints what they would do to the tax credits of declared markets. */

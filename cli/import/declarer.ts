@@ -1,13 +1,13 @@
-import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import {
   type Declaration,
   describeDeclaration,
   settle,
   toMarketPath,
-} from '../../src/insurance/plan-files/declarations.ts';
-import { declare } from '../../src/insurance/plan-files/declare.ts';
+} from '../../insurance/plan-files/declarations.ts';
+import { declare } from '../../insurance/plan-files/declare.ts';
+import { ResponseError } from '../../src/client/writes/send.ts';
+import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { ResponseError } from '../../src/writes/send.ts';
 import { type Api, toSend } from './api.ts';
 
 /** Sends the market declarations of an import. */

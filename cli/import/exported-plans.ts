@@ -1,8 +1,8 @@
-import type { StoredPlans } from '../../src/insurance/plan-files/decision.ts';
-import { type MarketName, toMarketPath } from '../../src/insurance/plan-files/declarations.ts';
-import { isFromCms } from '../../src/insurance/plan-files/imported-plan.ts';
-import type { StoredPlan } from '../../src/insurance/plan-files/layout.ts';
-import { Revisions } from '../../src/insurance/plan-files/revisions.ts';
+import type { StoredPlans } from '../../insurance/plan-files/decision.ts';
+import { type MarketName, toMarketPath } from '../../insurance/plan-files/declarations.ts';
+import { isFromCms } from '../../insurance/plan-files/imported-plan.ts';
+import type { StoredPlan } from '../../insurance/plan-files/layout.ts';
+import { Revisions } from '../../insurance/plan-files/revisions.ts';
 import { covers, guessWhereabouts, type Selection, select } from '../../src/plan/selection.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { components } from '../../src/routes/generated/types.ts';

@@ -1,15 +1,15 @@
-import { ProgressBar } from '../../src/commands/progress-bar.ts';
-import { PlanFile } from '../../src/files/plan-file.ts';
 import {
   type Declaration,
   Declarations,
   findMarket,
   toWithdrawal,
-} from '../../src/insurance/plan-files/declarations.ts';
+} from '../../insurance/plan-files/declarations.ts';
+import { PlanFile } from '../../src/client/files/plan-file.ts';
+import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { unlessAborted } from '../../src/lib/terminal/interrupt.ts';
 import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { unlessAborted } from '../../src/terminal/interrupt.ts';
 import { Declarer } from './declarer.ts';
 import { ExportedPlans } from './exported-plans.ts';
 import { writeLines } from './lines.ts';

@@ -1,11 +1,11 @@
+import type { Decision, Rules } from '../../insurance/plan-files/decision.ts';
+import type { PlanFiles } from '../../insurance/plan-files/layouts.ts';
+import { cmsReason } from '../../insurance/plan-files/revisions.ts';
+import { readSteps, type Step, type StepOptions } from '../../insurance/plan-files/steps.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
-import type { Decision, Rules } from '../../src/insurance/plan-files/decision.ts';
-import type { PlanFiles } from '../../src/insurance/plan-files/layouts.ts';
-import { cmsReason } from '../../src/insurance/plan-files/revisions.ts';
-import { readSteps, type Step, type StepOptions } from '../../src/insurance/plan-files/steps.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { unlessAborted } from '../../src/terminal/interrupt.ts';
+import { unlessAborted } from '../../src/lib/terminal/interrupt.ts';
 import { findOrg, findOrgAnyway, findSubject } from '../sign-in/me.ts';
 import { toSend } from './api.ts';
 import { previewCredits } from './credit-preview.ts';

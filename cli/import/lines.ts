@@ -1,9 +1,9 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { setImmediate } from 'node:timers/promises';
-import { type Decision, isWritten } from '../../src/insurance/plan-files/decision.ts';
-import type { Line } from '../../src/json/lines.ts';
+import { type Decision, isWritten } from '../../insurance/plan-files/decision.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import type { Line } from '../../src/lib/json/lines.ts';
 import { writeWhole } from '../write-whole.ts';
 import { toText } from './plan-text.ts';
 import { type Answer, endLine, type ImportLine, maxLineBytes } from './sender.ts';

@@ -1,7 +1,7 @@
-import type { Send } from '../../src/change-sets/history.ts';
-import { newId } from '../../src/change-sets/names.ts';
-import type { Decision } from '../../src/insurance/plan-files/decision.ts';
-import type { Step } from '../../src/insurance/plan-files/steps.ts';
+import type { Decision } from '../../insurance/plan-files/decision.ts';
+import type { Step } from '../../insurance/plan-files/steps.ts';
+import type { Send } from '../../src/client/change-sets/history.ts';
+import { newId } from '../../src/client/change-sets/names.ts';
 
 export const withoutMarks = ({ marks: _, ...decision }: Decision): Decision => decision;
 

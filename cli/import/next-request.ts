@@ -1,4 +1,4 @@
-import type { Line } from '../../src/json/lines.ts';
+import type { Line } from '../../src/lib/json/lines.ts';
 
 /** nginx refuses a body of more than 1 MiB by default. */
 export const usualRequestBytes = 1_000_000;

@@ -2,17 +2,18 @@
  * Checks the plans that pass through `import` or `publish`, each once with all its variants. Files usually have the
  * variants one after another. If they don't, those that wait for the others are kept compressed, up to a limit.
  */
+
+import { JsonDoubts } from '../../insurance/plan-files/json/doubts.ts';
+import type { Step } from '../../insurance/plan-files/steps.ts';
+import { checkPlan } from '../../insurance/rules/checks/check-plan.ts';
+import { listSiblingIds, listUsualVariants, toPlanKey } from '../../insurance/rules/checks/variants.ts';
+import { toPlanPath } from '../../src/client/writes/send.ts';
 import { sayDetail } from '../../src/commands/details.ts';
-import { JsonDoubts } from '../../src/insurance/plan-files/json/doubts.ts';
-import type { Step } from '../../src/insurance/plan-files/steps.ts';
-import { checkPlan } from '../../src/insurance/rules/checks/check-plan.ts';
-import { listSiblingIds, listUsualVariants, toPlanKey } from '../../src/insurance/rules/checks/variants.ts';
 import { count } from '../../src/lib/count.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import type { Variant } from '../../src/plan/id.ts';
 import { findKind } from '../../src/plan/kind.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { toPlanPath } from '../../src/writes/send.ts';
 import { userPath } from '../user-path.ts';
 import { type Api, get } from './api.ts';
 import { FindingList } from './finding-list.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { canonical } from '../../src/json/canonical.ts';
+import { canonical } from '../../src/lib/json/canonical.ts';
 import { planNumber } from '../../test/support/plans.ts';
 import { toCanonicalText, toText } from './plan-text.ts';
 

@@ -2,7 +2,7 @@
  * Writes plans as JSON, with the rates that variants share converted once. Rates have numbers as keys, for which
  * `JSON.stringify` leaves its fast path, for the whole plan.
  */
-import { canonical } from '../../src/json/canonical.ts';
+import { canonical } from '../../src/lib/json/canonical.ts';
 import type { Plan, Premium } from '../../src/plan/types.ts';
 
 function makeWriter(write: (value: unknown) => string) {

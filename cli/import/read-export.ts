@@ -1,9 +1,9 @@
 /** Reads all plans of an API, through short outages and while others write. */
 
+import type { PlanAtRevision } from '../../insurance/plan-files/table/plan-table.ts';
 import { PlanbaseError } from '../../packages/planbase-client/error.ts';
 import { type Deletion, Export, type ExportFormat } from '../../packages/planbase-client/export.ts';
-import type { PlanAtRevision } from '../../src/insurance/plan-files/table/plan-table.ts';
-import { canonical } from '../../src/json/canonical.ts';
+import { canonical } from '../../src/lib/json/canonical.ts';
 import type { Selection } from '../../src/plan/selection.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { type Api, throwExplained, toClient } from './api.ts';

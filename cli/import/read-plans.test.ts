@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'bun:test';
 import { gzipSync } from 'node:zlib';
-import type { Chunks } from '../../src/files/decode.ts';
-import { PlanFile } from '../../src/files/plan-file.ts';
+import type { Chunks } from '../../src/client/files/decode.ts';
+import { PlanFile } from '../../src/client/files/plan-file.ts';
 import { planNumber } from '../../test/support/plans.ts';
 
 const plans = ['a', 'b', 'c'].map((suffix) => {

@@ -1,7 +1,7 @@
 /** What `import` and `publish` share: which files to read, and how. */
 import { existsSync, statSync } from 'node:fs';
+import type { StepOptions } from '../../insurance/plan-files/steps.ts';
 import type { Options, Values } from '../../src/commands/command.ts';
-import type { StepOptions } from '../../src/insurance/plan-files/steps.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { userPath } from '../user-path.ts';
 import type { Reading } from './options.ts';

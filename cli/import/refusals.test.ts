@@ -1,7 +1,7 @@
 /** An import does without what its token or an older API cannot do, but never takes a failure for that. */
 
 import { afterAll, expect, test } from 'bun:test';
-import { toWithdrawal } from '../../src/insurance/plan-files/declarations.ts';
+import { toWithdrawal } from '../../insurance/plan-files/declarations.ts';
 import { Declarer } from './declarer.ts';
 import { ExportedPlans } from './exported-plans.ts';
 

@@ -1,7 +1,7 @@
+import type { Decision, Note } from '../../insurance/plan-files/decision.ts';
+import type { Step } from '../../insurance/plan-files/steps.ts';
+import { writeLine } from '../../insurance/rules/document/describe.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
-import type { Decision, Note } from '../../src/insurance/plan-files/decision.ts';
-import type { Step } from '../../src/insurance/plan-files/steps.ts';
-import { writeLine } from '../../src/insurance/rules/document/describe.ts';
 import type { ImportOptions } from './options.ts';
 import { placeReport } from './report-path.ts';
 import { UnreadableCells } from './unreadable-cells.ts';

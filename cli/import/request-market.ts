@@ -1,4 +1,4 @@
-import { type MarketName, toMarketPath } from '../../src/insurance/plan-files/declarations.ts';
+import { type MarketName, toMarketPath } from '../../insurance/plan-files/declarations.ts';
 
 /** Requests a market's declaration with its `optionalPlans`, or without them from an API that refuses the parameter. */
 export async function requestMarket(

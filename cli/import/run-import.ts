@@ -1,5 +1,5 @@
+import { openFiles } from '../../insurance/plan-files/layouts.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
-import { openFiles } from '../../src/insurance/plan-files/layouts.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { ApiTarget } from '../drugs/api-target.ts';
 import { readWithDrugs } from '../drugs/drug-files.ts';

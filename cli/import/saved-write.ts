@@ -1,8 +1,8 @@
 /** Asks whether the store still has a write of an interrupted import. The history also has those that it has lost. */
 
+import { toPlanPath } from '../../src/client/writes/send.ts';
 import { toRevision } from '../../src/lib/entity-tag.ts';
 import type { components } from '../../src/routes/generated/types.ts';
-import { toPlanPath } from '../../src/writes/send.ts';
 import { type Api, get } from './api.ts';
 
 export interface SavedWrite {

@@ -1,8 +1,8 @@
+import { toPlanPath } from '../../src/client/writes/send.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { delay } from '../../src/lib/delay.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { components } from '../../src/routes/generated/types.ts';
-import { toPlanPath } from '../../src/writes/send.ts';
 import { type Api, get } from './api.ts';
 import { type Answer, readRevision } from './sender.ts';
 import { TimeLeft } from './time-left.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { readLines } from '../../src/json/lines.ts';
+import { readLines } from '../../src/lib/json/lines.ts';
 import { toLines } from './lines.ts';
 import { sendAll } from './send-all.ts';
 import { Sender } from './sender.ts';

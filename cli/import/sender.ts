@@ -1,7 +1,7 @@
-import type { Line } from '../../src/json/lines.ts';
 import { readReason } from '../../src/lib/describe-problem.ts';
 import { toRevision } from '../../src/lib/entity-tag.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
+import type { Line } from '../../src/lib/json/lines.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { chooseLines, maxRequestLines, smallRequestBytes, usualRequestBytes } from './next-request.ts';
 

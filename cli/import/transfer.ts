@@ -1,12 +1,12 @@
 import { statSync } from 'node:fs';
-import { toChangeHeaders } from '../../src/change-sets/names.ts';
+import type { Decision } from '../../insurance/plan-files/decision.ts';
+import { toChangeHeaders } from '../../src/client/change-sets/names.ts';
+import { PlanFile } from '../../src/client/files/plan-file.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
-import { PlanFile } from '../../src/files/plan-file.ts';
-import type { Decision } from '../../src/insurance/plan-files/decision.ts';
-import { type Line, readLines } from '../../src/json/lines.ts';
 import { count } from '../../src/lib/count.ts';
+import { type Line, readLines } from '../../src/lib/json/lines.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { program } from '../../src/terminal/program.ts';
+import { program } from '../../src/lib/terminal/program.ts';
 import { userPath } from '../user-path.ts';
 import { checkUrl } from '../wrong-url.ts';
 import { hasChangeSets, isForgotten, isUndone, nameImport } from './change.ts';

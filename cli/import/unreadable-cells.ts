@@ -1,6 +1,6 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
-import type { UnreadableCell } from '../../src/insurance/sheets/row.ts';
-import { describe } from '../../src/insurance/sheets/unreadable.ts';
+import type { UnreadableCell } from '../../insurance/sheets/row.ts';
+import { describe } from '../../insurance/sheets/unreadable.ts';
 import { count } from '../../src/lib/count.ts';
 import { findMaxPrinted } from './max-printed.ts';
 

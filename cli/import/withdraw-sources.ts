@@ -1,14 +1,14 @@
 /** Keeps the plans of a JSON file from passing as the CMS plans of their markets. */
 
-import { stateOfPlan } from '../../src/insurance/plan-files/cms/values.ts';
+import { stateOfPlan } from '../../insurance/plan-files/cms/values.ts';
 import {
   listQuotingMarkets,
   type MarketName,
   toMarketPath,
   toSourceWithdrawal,
-} from '../../src/insurance/plan-files/declarations.ts';
-import { areOutdatedByEdits } from '../../src/insurance/plan-files/declare.ts';
-import { readSources } from '../../src/insurance/plan-files/sources.ts';
+} from '../../insurance/plan-files/declarations.ts';
+import { areOutdatedByEdits } from '../../insurance/plan-files/declare.ts';
+import { readSources } from '../../insurance/plan-files/sources.ts';
 import { parseObjectId } from '../../src/plan/id.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { Declarer } from './declarer.ts';

@@ -2,7 +2,7 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../src/terminal/program.ts';
+import { root } from '../../src/lib/terminal/program.ts';
 import { makeFolder } from '../../test/support/at-end.ts';
 import { readEnd } from '../../test/support/command.ts';
 

@@ -3,7 +3,7 @@ import { isBuiltin } from 'node:module';
 import { join, resolve } from 'node:path';
 import manifest from '../../package.json' with { type: 'json' };
 import quotes from '../../packages/planbase-quotes/package.json' with { type: 'json' };
-import { root } from '../../src/terminal/program.ts';
+import { root } from '../../src/lib/terminal/program.ts';
 import { devCommands } from '../../workshop/commands/all.ts';
 import { userCommands } from '../commands/all.ts';
 import { chooseSet, narrow } from './package-sets.mjs';

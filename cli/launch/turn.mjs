@@ -1,5 +1,5 @@
 /**
- * Lets one installation run at a time. Node.js has no file locks, and `src/terminal/lock.ts` needs Bun.
+ * Lets one installation run at a time. Node.js has no file locks, and `src/lib/terminal/lock.ts` needs Bun.
  *
  * A process adds a ticket with its ID to a folder, and then lists the folder. If it finds another process's ticket, it
  * takes its own back and tries again. So of two processes, at least one sees the other. The ticket of a process that has

@@ -3,8 +3,8 @@
  * one that goes ahead reaches the disk.
  */
 
-import type { Folder } from '../../src/insurance/published/folder.ts';
-import { folderFormat, type MarketEntry } from '../../src/insurance/published/format.ts';
+import type { Folder } from '../../insurance/published/folder.ts';
+import { folderFormat, type MarketEntry } from '../../insurance/published/format.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type Comparison, compareMarket, givesWayToNothing } from './compare.ts';
 import type { DataFiles } from './data-files.ts';

@@ -1,11 +1,11 @@
 /** Compares one state and year with what is published of it. */
 
-import { listChanges } from '../../src/insurance/plan-files/comparison/describe.ts';
-import { fromDeclaration, fromLandscapes } from '../../src/insurance/plan-files/comparison/evidence.ts';
-import { listLosses } from '../../src/insurance/plan-files/comparison/losses.ts';
-import { findHiosId, MarketChange } from '../../src/insurance/plan-files/comparison/market-change.ts';
-import type { Folder } from '../../src/insurance/published/folder.ts';
-import type { FileName, MarketEntry } from '../../src/insurance/published/format.ts';
+import { listChanges } from '../../insurance/plan-files/comparison/describe.ts';
+import { fromDeclaration, fromLandscapes } from '../../insurance/plan-files/comparison/evidence.ts';
+import { listLosses } from '../../insurance/plan-files/comparison/losses.ts';
+import { findHiosId, MarketChange } from '../../insurance/plan-files/comparison/market-change.ts';
+import type { Folder } from '../../insurance/published/folder.ts';
+import type { FileName, MarketEntry } from '../../insurance/published/format.ts';
 import { count } from '../../src/lib/count.ts';
 import { toShownId } from '../../src/plan/id.ts';
 import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';

@@ -1,13 +1,13 @@
 /** The files in `data/` of a published folder. */
 
-import { readData } from '../../src/insurance/published/folder.ts';
+import { readData } from '../../insurance/published/folder.ts';
 import {
   type Contents,
   type FileName,
   isFileName,
   toDataPath,
   toFileName,
-} from '../../src/insurance/published/format.ts';
+} from '../../insurance/published/format.ts';
 import { Failure } from '../../src/lib/failure.ts';
 import type { Target } from './target.ts';
 

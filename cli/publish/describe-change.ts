@@ -1,7 +1,7 @@
 /** Says what a run does to a market. */
 
-import type { MarketEntry } from '../../src/insurance/published/format.ts';
-import { law } from '../../src/insurance/rules/subsidy/law.ts';
+import type { MarketEntry } from '../../insurance/published/format.ts';
+import { law } from '../../insurance/rules/subsidy/law.ts';
 import { count } from '../../src/lib/count.ts';
 import type { Change } from './choose-markets.ts';
 import type { Comparison } from './compare.ts';

@@ -1,6 +1,6 @@
 /** The drug lists and names of an edition. Lists are kept as texts, which take a third of the memory. */
 import { isDeepStrictEqual } from 'node:util';
-import type { DrugIndex, FileName, MarketEntry } from '../../src/insurance/published/format.ts';
+import type { DrugIndex, FileName, MarketEntry } from '../../insurance/published/format.ts';
 import type { DrugLists, DrugNames } from '../../src/plan/types.ts';
 import type { InsurerMarket } from '../drugs/insurers.ts';
 import { exampleDrugNames } from '../examples/drugs.ts';

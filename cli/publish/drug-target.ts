@@ -1,4 +1,4 @@
-import type { Folder } from '../../src/insurance/published/folder.ts';
+import type { Folder } from '../../insurance/published/folder.ts';
 import type { DrugTarget } from '../drugs/import-drugs.ts';
 import type { Edition } from './edition.ts';
 import type { MarketName } from './options.ts';

@@ -1,9 +1,9 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeMarket } from '../../src/insurance/plan-files/cms/market.fixture.ts';
-import { createPublishedApi } from '../../src/insurance/published/fetch.ts';
-import { readFrom } from '../../src/insurance/published/read-source.ts';
+import { writeMarket } from '../../insurance/plan-files/cms/market.fixture.ts';
+import { createPublishedApi } from '../../insurance/published/fetch.ts';
+import { readFrom } from '../../insurance/published/read-source.ts';
 import { makeFolder } from '../../test/support/at-end.ts';
 import { readEnd } from '../../test/support/command.ts';
 import { rxTerms, toDrugsJson } from '../drugs/drugs-json.fixture.ts';

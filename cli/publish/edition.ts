@@ -1,15 +1,15 @@
 /** What one run of `publish` puts into a folder. */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Landscape } from '../../src/insurance/plan-files/landscape/landscape.ts';
+import type { Landscape } from '../../insurance/plan-files/landscape/landscape.ts';
 import {
   type Contents,
   folderFormat,
   type Manifest,
   type MarketEntry,
   type MarketIndex,
-} from '../../src/insurance/published/format.ts';
-import { rxTermsCredit } from '../../src/insurance/rules/drugs/catalog.ts';
+} from '../../insurance/published/format.ts';
+import { rxTermsCredit } from '../../insurance/rules/drugs/catalog.ts';
 import { findNow } from '../../src/lib/days.ts';
 import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
 import { Insurers } from '../drugs/insurers.ts';

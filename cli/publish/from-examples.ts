@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Folder, ReadFile } from '../../src/insurance/published/folder.ts';
-import type { MarketEntry } from '../../src/insurance/published/format.ts';
-import { PublishedMarkets } from '../../src/insurance/published/markets.ts';
+import type { Folder, ReadFile } from '../../insurance/published/folder.ts';
+import type { MarketEntry } from '../../insurance/published/format.ts';
+import { PublishedMarkets } from '../../insurance/published/markets.ts';
 import { exampleDrugNames, makeExampleLists } from '../examples/drugs.ts';
 import { exampleState, exampleYears, listDeclarations, makeExampleMarket } from '../examples/market.ts';
 import { DataFiles } from './data-files.ts';

@@ -1,23 +1,19 @@
 /** Reads what `import` reads, and refuses what the API would refuse, without a server. */
 
 import { setImmediate } from 'node:timers/promises';
+import { type Declaration, describeDeclaration, settle } from '../../insurance/plan-files/declarations.ts';
+import type { Origin } from '../../insurance/plan-files/layout.ts';
+import { openFiles, type PlanFiles } from '../../insurance/plan-files/layouts.ts';
+import { readSteps } from '../../insurance/plan-files/steps.ts';
+import { PlanFile } from '../../src/client/files/plan-file.ts';
 import { sayDetail } from '../../src/commands/details.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
-import { PlanFile } from '../../src/files/plan-file.ts';
-import {
-  type Declaration,
-  describeDeclaration,
-  settle,
-} from '../../src/insurance/plan-files/declarations.ts';
-import type { Origin } from '../../src/insurance/plan-files/layout.ts';
-import { openFiles, type PlanFiles } from '../../src/insurance/plan-files/layouts.ts';
-import { readSteps } from '../../src/insurance/plan-files/steps.ts';
-import type { Line } from '../../src/json/lines.ts';
 import { count } from '../../src/lib/count.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import type { Line } from '../../src/lib/json/lines.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
+import { unlessAborted } from '../../src/lib/terminal/interrupt.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { unlessAborted } from '../../src/terminal/interrupt.ts';
 import { Failures } from '../import/failures.ts';
 import { readWholeMarkets } from '../import/import-json.ts';
 import type { Reading } from '../import/options.ts';

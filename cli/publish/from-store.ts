@@ -1,7 +1,7 @@
-import { getOrAdd } from '../../src/insurance/plan-files/cms/values.ts';
-import { listBenchmarkGroups } from '../../src/insurance/rules/rating/declaration.ts';
-import { Fingerprints, settleSources } from '../../src/insurance/rules/rating/fingerprint.ts';
-import { toPlanCard } from '../../src/insurance/rules/rating/rate-card.ts';
+import { getOrAdd } from '../../insurance/plan-files/cms/values.ts';
+import { listBenchmarkGroups } from '../../insurance/rules/rating/declaration.ts';
+import { Fingerprints, settleSources } from '../../insurance/rules/rating/fingerprint.ts';
+import { toPlanCard } from '../../insurance/rules/rating/rate-card.ts';
 import { ApiTarget } from '../drugs/api-target.ts';
 import type { Api } from '../import/api.ts';
 import { PlanChecks } from '../import/plan-checks.ts';

@@ -1,5 +1,5 @@
 /** Writes the files of one state and year. */
-import { stateOfCounty } from '../../src/insurance/places/counties.ts';
+import { stateOfCounty } from '../../insurance/places/counties.ts';
 import {
   type CountyFile,
   type FileName,
@@ -7,10 +7,10 @@ import {
   type MarketEntry,
   type MarketIndex,
   type PlanList,
-} from '../../src/insurance/published/format.ts';
-import { pick } from '../../src/insurance/published/packed-plans.ts';
-import { type PackedTerms, toSteps } from '../../src/insurance/published/packed-terms.ts';
-import { type DeclaredPlans, listStatewidePlans } from '../../src/insurance/rules/rating/declaration.ts';
+} from '../../insurance/published/format.ts';
+import { pick } from '../../insurance/published/packed-plans.ts';
+import { type PackedTerms, toSteps } from '../../insurance/published/packed-terms.ts';
+import { type DeclaredPlans, listStatewidePlans } from '../../insurance/rules/rating/declaration.ts';
 import type { Premium } from '../../src/plan/types.ts';
 import type { DataFiles } from './data-files.ts';
 import { type KeptPlan, type PlanGroups, Positions, packPlans, toTerms } from './plan-groups.ts';

@@ -1,6 +1,7 @@
 /** What a run may change in a folder, and the flags that say so. */
+
+import type { Manifest, MarketEntry } from '../../insurance/published/format.ts';
 import { UsageError } from '../../src/commands/command.ts';
-import type { Manifest, MarketEntry } from '../../src/insurance/published/format.ts';
 
 export type MarketName = Pick<MarketEntry, 'state' | 'planYear'>;
 

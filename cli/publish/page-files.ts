@@ -1,11 +1,11 @@
 /** The plan finder in a published folder: `index.html`, and its scripts in a folder that is named by their content. */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { toDataPath, toFileName } from '../../insurance/published/format.ts';
 import type { SiteConfig } from '../../src/config/site-config.ts';
-import { toDataPath, toFileName } from '../../src/insurance/published/format.ts';
 import { withPreloads } from '../../src/lib/module-preloads.ts';
 import { readPage } from '../../src/lib/read-page.ts';
-import { root } from '../../src/terminal/program.ts';
+import { root } from '../../src/lib/terminal/program.ts';
 import type { Target } from './target.ts';
 
 /** The page can reach no other host, whatever a plan's text contains. */
@@ -80,12 +80,12 @@ export async function makePage(
     name,
     Buffer.from(text),
   ]);
-  const counties = await readFile(join(root, 'src/insurance/places/generated/counties.json'));
+  const counties = await readFile(join(root, 'insurance/places/generated/counties.json'));
   const files: Files = [...bundles, ['counties.json', counties]];
   const scriptsPath = `page/${await toFolderName(files)}`;
   const scripts = Object.fromEntries(files.map(([name, bytes]) => [name, bytes.toString()]));
   const entries = ['main.js', ...Object.keys(scripts).filter((name) => name.startsWith('published-'))];
-  const template = await readFile(join(root, 'src/web/index.html'), 'utf8');
+  const template = await readFile(join(root, 'web/index.html'), 'utf8');
   const html = withPreloads(
     template.replace('</title>', `</title>\n${toPrefetch(contents)}`),
     scripts,

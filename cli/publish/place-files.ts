@@ -1,14 +1,14 @@
 /** Writes the table of ZIP codes and cities in parts, so that a shopper downloads only a hundredth of it. */
-import { readZipCodeTable } from '../../src/insurance/places/load-zip-codes.ts';
-import { maxZipCodeYears } from '../../src/insurance/places/locate.ts';
-import { listZipCodes } from '../../src/insurance/places/zip-codes.ts';
+import { readZipCodeTable } from '../../insurance/places/load-zip-codes.ts';
+import { maxZipCodeYears } from '../../insurance/places/locate.ts';
+import { listZipCodes } from '../../insurance/places/zip-codes.ts';
 import {
   type Contents,
   type FileName,
   type MarketEntry,
   type PlacesPart,
   toPlacesPart,
-} from '../../src/insurance/published/format.ts';
+} from '../../insurance/published/format.ts';
 import type { DataFiles } from './data-files.ts';
 
 interface Part {

@@ -1,9 +1,9 @@
 /** Collects plans for publishing. It keeps them as texts, each distinct one once, so that a whole country fits in memory. */
-import { stateOfCounty } from '../../src/insurance/places/counties.ts';
-import { type PackedPlans, packBenefit } from '../../src/insurance/published/packed-plans.ts';
-import type { PackedTerms } from '../../src/insurance/published/packed-terms.ts';
-import { listSoldCounties } from '../../src/insurance/rules/document/stated-rates.ts';
-import { toQuotedTerms } from '../../src/insurance/rules/rating/rate-card.ts';
+import { stateOfCounty } from '../../insurance/places/counties.ts';
+import { type PackedPlans, packBenefit } from '../../insurance/published/packed-plans.ts';
+import type { PackedTerms } from '../../insurance/published/packed-terms.ts';
+import { listSoldCounties } from '../../insurance/rules/document/stated-rates.ts';
+import { toQuotedTerms } from '../../insurance/rules/rating/rate-card.ts';
 import type { Plan } from '../../src/plan/types.ts';
 
 export interface KeptPlan {

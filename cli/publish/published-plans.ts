@@ -1,9 +1,9 @@
 /** Reads the plans of a market in a folder, one file at a time. */
 
-import { isReal } from '../../src/insurance/plan-files/comparison/market-change.ts';
-import type { Folder } from '../../src/insurance/published/folder.ts';
-import type { MarketEntry, PlanList } from '../../src/insurance/published/format.ts';
-import { unpackPlans } from '../../src/insurance/published/packed-plans.ts';
+import { isReal } from '../../insurance/plan-files/comparison/market-change.ts';
+import type { Folder } from '../../insurance/published/folder.ts';
+import type { MarketEntry, PlanList } from '../../insurance/published/format.ts';
+import { unpackPlans } from '../../insurance/published/packed-plans.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { unlessDamaged } from './data-files.ts';
 

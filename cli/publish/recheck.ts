@@ -1,10 +1,10 @@
 /** Checks the plans that a held market keeps against the new landscape file, so that they claim no outdated agreement. */
-import { findCheck } from '../../src/insurance/plan-files/comparison/evidence.ts';
-import { checkMarkets } from '../../src/insurance/plan-files/landscape/check.ts';
-import type { Landscape } from '../../src/insurance/plan-files/landscape/landscape.ts';
-import { QuotedPlans } from '../../src/insurance/plan-files/landscape/quoted-plans.ts';
-import type { Folder } from '../../src/insurance/published/folder.ts';
-import type { MarketEntry, MarketIndex } from '../../src/insurance/published/format.ts';
+import { findCheck } from '../../insurance/plan-files/comparison/evidence.ts';
+import { checkMarkets } from '../../insurance/plan-files/landscape/check.ts';
+import type { Landscape } from '../../insurance/plan-files/landscape/landscape.ts';
+import { QuotedPlans } from '../../insurance/plan-files/landscape/quoted-plans.ts';
+import type { Folder } from '../../insurance/published/folder.ts';
+import type { MarketEntry, MarketIndex } from '../../insurance/published/format.ts';
 import { unlessDamaged } from './data-files.ts';
 import { readPlans } from './published-plans.ts';
 

@@ -4,7 +4,7 @@
  */
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isFileName, toFileName } from '../../src/insurance/published/format.ts';
+import { isFileName, toFileName } from '../../insurance/published/format.ts';
 import { findNow } from '../../src/lib/days.ts';
 import { nameScripts } from './page-files.ts';
 import type { Target } from './target.ts';

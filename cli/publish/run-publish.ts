@@ -1,7 +1,7 @@
 import { count } from '../../src/lib/count.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
-import { program } from '../../src/terminal/program.ts';
+import { program } from '../../src/lib/terminal/program.ts';
 import type { Change, MarketResult } from './choose-markets.ts';
 import { givesWayToNothing } from './compare.ts';
 import { describeChange } from './describe-change.ts';

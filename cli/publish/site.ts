@@ -5,12 +5,12 @@
 import { existsSync, statSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { type Folder, openFolder } from '../../insurance/published/folder.ts';
+import { type Manifest, manifestPath, toDataPath } from '../../insurance/published/format.ts';
 import { readSiteConfig } from '../../src/config/site.ts';
-import { type Folder, openFolder } from '../../src/insurance/published/folder.ts';
-import { type Manifest, manifestPath, toDataPath } from '../../src/insurance/published/format.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { Failure } from '../../src/lib/failure.ts';
-import { withLock } from '../../src/terminal/lock.ts';
+import { withLock } from '../../src/lib/terminal/lock.ts';
 import { userPath } from '../user-path.ts';
 import { type Change, chooseMarkets } from './choose-markets.ts';
 import { DataFiles } from './data-files.ts';

@@ -1,8 +1,8 @@
 /** Reads an organization's plans and declarations as the store had them at one moment, while others write. */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { MarketName } from '../../src/insurance/plan-files/declarations.ts';
-import { listSoldCounties } from '../../src/insurance/rules/document/stated-rates.ts';
+import type { MarketName } from '../../insurance/plan-files/declarations.ts';
+import { listSoldCounties } from '../../insurance/rules/document/stated-rates.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { MarketDeclaration, Plan } from '../../src/plan/types.ts';
 import { type Api, get, throwExplained } from '../import/api.ts';

@@ -1,7 +1,7 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { ReadFile } from '../../src/insurance/published/folder.ts';
-import { type Manifest, manifestPath } from '../../src/insurance/published/format.ts';
+import type { ReadFile } from '../../insurance/published/folder.ts';
+import { type Manifest, manifestPath } from '../../insurance/published/format.ts';
 import { replaceFile } from '../replace-file.ts';
 
 /** Where plans are published. */

@@ -1,9 +1,9 @@
 /** Quotes a household as the plan finder does. */
 
-import { type Day, toYear } from '../../src/insurance/rules/enrollment/days.ts';
-import { findQuoteCalendar } from '../../src/insurance/rules/enrollment/quote-calendar.ts';
-import { findRenewalYear, quoteFromStart } from '../../src/insurance/rules/quote/from-start.ts';
-import type { PolicyQuote } from '../../src/insurance/rules/quote/policy.ts';
+import { type Day, toYear } from '../../insurance/rules/enrollment/days.ts';
+import { findQuoteCalendar } from '../../insurance/rules/enrollment/quote-calendar.ts';
+import { findRenewalYear, quoteFromStart } from '../../insurance/rules/quote/from-start.ts';
+import type { PolicyQuote } from '../../insurance/rules/quote/policy.ts';
 import { findToday } from '../../src/lib/days.ts';
 import type { Quote, QuoteRequest } from '../../src/plan/types.ts';
 

@@ -1,7 +1,7 @@
 /** `quote --by-income`: every income limit of a household, as a table. */
 
-import { toDollars, toMoney } from '../../src/insurance/rules/care/cost-sharing.ts';
-import { programNames } from '../../src/insurance/rules/subsidy/program-names.ts';
+import { toDollars, toMoney } from '../../insurance/rules/care/cost-sharing.ts';
+import { programNames } from '../../insurance/rules/subsidy/program-names.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { variantLabels } from '../../src/plan/id.ts';
 import { toMetal } from '../../src/plan/kind.ts';

@@ -1,13 +1,13 @@
 /** `quote --drug`: finds drugs by name in this process, and shows how each plan covers them. */
 
+import { toDollars } from '../../insurance/rules/care/cost-sharing.ts';
+import { toServiceName } from '../../insurance/rules/care/service-words.ts';
+import { nameProduct } from '../../insurance/rules/drugs/catalog.ts';
+import { isUncoveredSpecialty, listRestrictions, nameDrug } from '../../insurance/rules/drugs/notes.ts';
+import { openSearch } from '../../insurance/rules/drugs/search.ts';
+import { coverageLabels } from '../../insurance/rules/drugs/wording.ts';
+import { readAmount } from '../../insurance/sheets/cells.ts';
 import { UsageError } from '../../src/commands/command.ts';
-import { toDollars } from '../../src/insurance/rules/care/cost-sharing.ts';
-import { toServiceName } from '../../src/insurance/rules/care/service-words.ts';
-import { nameProduct } from '../../src/insurance/rules/drugs/catalog.ts';
-import { isUncoveredSpecialty, listRestrictions, nameDrug } from '../../src/insurance/rules/drugs/notes.ts';
-import { openSearch } from '../../src/insurance/rules/drugs/search.ts';
-import { coverageLabels } from '../../src/insurance/rules/drugs/wording.ts';
-import { readAmount } from '../../src/insurance/sheets/cells.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import type {

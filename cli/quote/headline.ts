@@ -1,23 +1,19 @@
 /** The first thing that a household should do, and the months that a quote is for, in words for a terminal. */
 
-import { toDollars, toMoney } from '../../src/insurance/rules/care/cost-sharing.ts';
-import { nameMonths } from '../../src/insurance/rules/care/months.ts';
-import { describeCalendar } from '../../src/insurance/rules/enrollment/calendar-words.ts';
-import { toYear } from '../../src/insurance/rules/enrollment/days.ts';
-import { findOwnExchange } from '../../src/insurance/rules/enrollment/exchanges.ts';
-import { findQuoteCalendar } from '../../src/insurance/rules/enrollment/quote-calendar.ts';
-import { fromCents, toCents } from '../../src/insurance/rules/money.ts';
-import { describeJobPlan } from '../../src/insurance/rules/quote/job-plan.ts';
-import { findNote } from '../../src/insurance/rules/quote/policy.ts';
-import {
-  type AffordableOffer,
-  looksMonthly,
-  type Situation,
-} from '../../src/insurance/rules/quote/situation.ts';
-import { join } from '../../src/insurance/rules/sentences.ts';
-import { isSubsidized } from '../../src/insurance/rules/subsidy/applicants.ts';
-import { programNames } from '../../src/insurance/rules/subsidy/program-names.ts';
-import { workIncome } from '../../src/insurance/rules/subsidy/work-requirement.ts';
+import { toDollars, toMoney } from '../../insurance/rules/care/cost-sharing.ts';
+import { nameMonths } from '../../insurance/rules/care/months.ts';
+import { describeCalendar } from '../../insurance/rules/enrollment/calendar-words.ts';
+import { toYear } from '../../insurance/rules/enrollment/days.ts';
+import { findOwnExchange } from '../../insurance/rules/enrollment/exchanges.ts';
+import { findQuoteCalendar } from '../../insurance/rules/enrollment/quote-calendar.ts';
+import { fromCents, toCents } from '../../insurance/rules/money.ts';
+import { describeJobPlan } from '../../insurance/rules/quote/job-plan.ts';
+import { findNote } from '../../insurance/rules/quote/policy.ts';
+import { type AffordableOffer, looksMonthly, type Situation } from '../../insurance/rules/quote/situation.ts';
+import { join } from '../../insurance/rules/sentences.ts';
+import { isSubsidized } from '../../insurance/rules/subsidy/applicants.ts';
+import { programNames } from '../../insurance/rules/subsidy/program-names.ts';
+import { workIncome } from '../../insurance/rules/subsidy/work-requirement.ts';
 import type { Quote, QuoteRequest } from '../../src/plan/types.ts';
 
 const joinWith = (type: 'conjunction' | 'disjunction', words: readonly string[]): string =>

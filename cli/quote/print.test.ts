@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
-import { ask } from '../../src/insurance/rules/market.fixture.ts';
-import { plans } from '../../src/insurance/rules/quote/by-income.fixture.ts';
-import { askRenewal, plan } from '../../src/insurance/rules/renewal/renewal.fixture.ts';
+import { ask } from '../../insurance/rules/market.fixture.ts';
+import { plans } from '../../insurance/rules/quote/by-income.fixture.ts';
+import { askRenewal, plan } from '../../insurance/rules/renewal/renewal.fixture.ts';
 import { quoteAsAdvised } from './advise.ts';
 import { describeQuote } from './print.ts';
 import { toRequest } from './request.ts';

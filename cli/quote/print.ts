@@ -1,13 +1,13 @@
 /** A quote for a terminal. */
 
-import { toDollars, toMoney } from '../../src/insurance/rules/care/cost-sharing.ts';
-import { isDrugNote, lacksSpecialtyDrug, toWholeWorstCase } from '../../src/insurance/rules/drugs/notes.ts';
-import { findQuoteCalendar } from '../../src/insurance/rules/enrollment/quote-calendar.ts';
-import { roundEstimate } from '../../src/insurance/rules/expected/notes.ts';
-import type { PolicyQuote } from '../../src/insurance/rules/quote/policy.ts';
-import { findSituation, type Situation } from '../../src/insurance/rules/quote/situation.ts';
-import { describeSource, warnIfYearIsOver } from '../../src/insurance/rules/quote/source.ts';
-import type { Conclusion } from '../../src/insurance/rules/renewal/conclusion.ts';
+import { toDollars, toMoney } from '../../insurance/rules/care/cost-sharing.ts';
+import { isDrugNote, lacksSpecialtyDrug, toWholeWorstCase } from '../../insurance/rules/drugs/notes.ts';
+import { findQuoteCalendar } from '../../insurance/rules/enrollment/quote-calendar.ts';
+import { roundEstimate } from '../../insurance/rules/expected/notes.ts';
+import type { PolicyQuote } from '../../insurance/rules/quote/policy.ts';
+import { findSituation, type Situation } from '../../insurance/rules/quote/situation.ts';
+import { describeSource, warnIfYearIsOver } from '../../insurance/rules/quote/source.ts';
+import type { Conclusion } from '../../insurance/rules/renewal/conclusion.ts';
 import { count } from '../../src/lib/count.ts';
 import { findNow, findToday } from '../../src/lib/days.ts';
 import { groupBy } from '../../src/lib/group-by.ts';

@@ -1,15 +1,15 @@
 /** Where a command gets its quotes: from a published folder, from an API, or from the fictional examples. */
 
+import { createPublishedApi } from '../../insurance/published/fetch.ts';
+import type { ReadFile } from '../../insurance/published/folder.ts';
+import { readFrom } from '../../insurance/published/read-source.ts';
 import { chooseInstance, type Environment } from '../../local/instance.ts';
 import { defaultAccount } from '../../local/issuer/account.ts';
 import { type Options, UsageError } from '../../src/commands/command.ts';
-import { createPublishedApi } from '../../src/insurance/published/fetch.ts';
-import type { ReadFile } from '../../src/insurance/published/folder.ts';
-import { readFrom } from '../../src/insurance/published/read-source.ts';
 import { describeProblem } from '../../src/lib/describe-problem.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { Failure } from '../../src/lib/failure.ts';
-import { isProduction, program } from '../../src/terminal/program.ts';
+import { isProduction, program } from '../../src/lib/terminal/program.ts';
 import { userPath } from '../user-path.ts';
 
 export const fromOption = {

@@ -1,14 +1,10 @@
 /** A renewal for a terminal. */
 
-import { toDollars } from '../../src/insurance/rules/care/cost-sharing.ts';
-import type { Calendar } from '../../src/insurance/rules/enrollment/calendar.ts';
-import {
-  type Conclusion,
-  conclude,
-  isFromCurrentServer,
-} from '../../src/insurance/rules/renewal/conclusion.ts';
-import { describeConclusion } from '../../src/insurance/rules/renewal/conclusion-words.ts';
-import type { Option } from '../../src/insurance/rules/renewal/option.ts';
+import { toDollars } from '../../insurance/rules/care/cost-sharing.ts';
+import type { Calendar } from '../../insurance/rules/enrollment/calendar.ts';
+import { type Conclusion, conclude, isFromCurrentServer } from '../../insurance/rules/renewal/conclusion.ts';
+import { describeConclusion } from '../../insurance/rules/renewal/conclusion-words.ts';
+import type { Option } from '../../insurance/rules/renewal/option.ts';
 import type { Quote, QuoteRequest, Renewal } from '../../src/plan/types.ts';
 
 /** Returns undefined without a renewal, or if an earlier version of the server has named no best choice. */

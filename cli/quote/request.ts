@@ -1,11 +1,11 @@
 /** The request of `quote`, from its options or from a file. */
 
+import { readAmount } from '../../insurance/sheets/cells.ts';
 import { type Options, UsageError, type Values } from '../../src/commands/command.ts';
-import { readAmount } from '../../src/insurance/sheets/cells.ts';
-import { parseJson } from '../../src/json/parse.ts';
 import { findNow } from '../../src/lib/days.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { parseJson } from '../../src/lib/json/parse.ts';
 import type { QuotePerson, QuoteRequest } from '../../src/plan/types.ts';
 import { userPath } from '../user-path.ts';
 import { situationOptions, toSituation } from './situation-options.ts';

@@ -1,8 +1,9 @@
 /** The options of `quote` for a later start, a changed income and a job's offer. */
+
+import { findCalendar } from '../../insurance/rules/enrollment/calendar.ts';
+import { canIncomeHaveChanged, findChangedIncome } from '../../insurance/rules/subsidy/changed-income.ts';
+import { readAmount, readDay } from '../../insurance/sheets/cells.ts';
 import { type Options, UsageError, type Values } from '../../src/commands/command.ts';
-import { findCalendar } from '../../src/insurance/rules/enrollment/calendar.ts';
-import { canIncomeHaveChanged, findChangedIncome } from '../../src/insurance/rules/subsidy/changed-income.ts';
-import { readAmount, readDay } from '../../src/insurance/sheets/cells.ts';
 import { findToday } from '../../src/lib/days.ts';
 
 export const situationOptions = {

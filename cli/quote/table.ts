@@ -1,8 +1,8 @@
 /** The plans of a quote as a table, for a terminal of at least 100 columns. */
 
-import { toDollars, toMoney } from '../../src/insurance/rules/care/cost-sharing.ts';
-import { lacksSpecialtyDrug, toWholeWorstCase } from '../../src/insurance/rules/drugs/notes.ts';
-import { roundEstimate } from '../../src/insurance/rules/expected/notes.ts';
+import { toDollars, toMoney } from '../../insurance/rules/care/cost-sharing.ts';
+import { lacksSpecialtyDrug, toWholeWorstCase } from '../../insurance/rules/drugs/notes.ts';
+import { roundEstimate } from '../../insurance/rules/expected/notes.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import type { QuoteItem } from '../../src/plan/types.ts';
 

@@ -5,8 +5,8 @@ import { dirname, isAbsolute, join } from 'node:path';
 import type { Environment } from '../../local/instance.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import type { Grant } from '../../src/lib/grant.ts';
+import { withLock } from '../../src/lib/terminal/lock.ts';
 import type { paths } from '../../src/routes/generated/types.ts';
-import { withLock } from '../../src/terminal/lock.ts';
 import { replaceFile } from '../replace-file.ts';
 
 export type Provider = paths['/v1/sign-in']['get']['responses'][200]['content']['application/json'];

@@ -12,7 +12,7 @@ import {
   needsNonce,
   toGrant,
 } from '../../src/lib/grant.ts';
-import { program } from '../../src/terminal/program.ts';
+import { program } from '../../src/lib/terminal/program.ts';
 import { listenForCallback } from './callback.ts';
 import type { Login, LoginFile, Provider } from './login-file.ts';
 

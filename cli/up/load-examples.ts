@@ -1,7 +1,7 @@
 import { toEndpoints } from '../../local/endpoints.ts';
 import type { Environment, Instance } from '../../local/instance.ts';
+import type { Print } from '../../src/lib/terminal/print.ts';
 import { Names } from '../../src/names.ts';
-import type { Print } from '../../src/terminal/print.ts';
 import { hasOwnPlans, markExamples, writeExampleMarket, writeExamples, writeSample } from '../examples.ts';
 import { findOrg, withToken } from '../sign-in/me.ts';
 import { hasInsurance } from './has-insurance.ts';

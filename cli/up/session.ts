@@ -10,9 +10,9 @@ import type { PartEvent } from '../../local/part.ts';
 import { startInstance } from '../../local/start.ts';
 import { printUpgrades } from '../../local/upgrade-progress.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { untilAborted } from '../../src/terminal/interrupt.ts';
-import { type Print, seconds } from '../../src/terminal/print.ts';
-import { program } from '../../src/terminal/program.ts';
+import { untilAborted } from '../../src/lib/terminal/interrupt.ts';
+import { type Print, seconds } from '../../src/lib/terminal/print.ts';
+import { program } from '../../src/lib/terminal/program.ts';
 
 interface Options {
   readonly instance: Instance;

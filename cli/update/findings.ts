@@ -1,6 +1,6 @@
 /** What an update could not do, for a reader who has only its log. */
 
-import { law } from '../../src/insurance/rules/subsidy/law.ts';
+import { law } from '../../insurance/rules/subsidy/law.ts';
 import { hidePasswords } from '../../src/lib/hide-passwords.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { toKey } from '../publish/edition.ts';

@@ -1,7 +1,7 @@
 /** Turns what a folder remembers into sets of files to fetch. */
 
+import { hasOwnExchange } from '../../insurance/rules/enrollment/exchanges.ts';
 import { UsageError } from '../../src/commands/command.ts';
-import { hasOwnExchange } from '../../src/insurance/rules/enrollment/exchanges.ts';
 import type { Remembered } from '../fetch/request.ts';
 import { type FileSet, listFileSets } from '../fetch/sources.ts';
 import type { MarketName } from '../publish/options.ts';

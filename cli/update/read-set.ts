@@ -1,9 +1,9 @@
 /** Downloads and reads the files of one plan year and exchange. Whatever goes wrong stays with their markets. */
 import { join } from 'node:path';
-import { law } from '../../src/insurance/rules/subsidy/law.ts';
+import { law } from '../../insurance/rules/subsidy/law.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { unlessAborted } from '../../src/terminal/interrupt.ts';
+import { unlessAborted } from '../../src/lib/terminal/interrupt.ts';
 import type { DrugTarget } from '../drugs/import-drugs.ts';
 import type { Insurer } from '../drugs/insurers.ts';
 import { DownloadFailure, describeFailure, downloadAll } from '../fetch/download-all.ts';

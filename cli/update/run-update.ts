@@ -3,11 +3,11 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { hasOwnExchange } from '../../insurance/rules/enrollment/exchanges.ts';
 import { sayDetail, withHeldDetails } from '../../src/commands/details.ts';
-import { hasOwnExchange } from '../../src/insurance/rules/enrollment/exchanges.ts';
 import { findNow } from '../../src/lib/days.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { program } from '../../src/terminal/program.ts';
+import { program } from '../../src/lib/terminal/program.ts';
 import { copyAreas } from '../fetch/copy-areas.ts';
 import {
   addRequest,

@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { MarketEntry } from '../../src/insurance/published/format.ts';
+import type { MarketEntry } from '../../insurance/published/format.ts';
 import { DataFiles } from '../publish/data-files.ts';
 import { Edition, isSameEntry, toKey } from '../publish/edition.ts';
 import type { MarketName } from '../publish/options.ts';

@@ -1,5 +1,5 @@
 /** Which plan years of a state `update` fetches, adds and retires. */
-import { hasOwnExchange } from '../../src/insurance/rules/enrollment/exchanges.ts';
+import { hasOwnExchange } from '../../insurance/rules/enrollment/exchanges.ts';
 
 export interface Years {
   /** Published, and not over. A year that is over stays as it is, for renewals. */

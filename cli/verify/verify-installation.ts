@@ -1,13 +1,13 @@
 /** Takes a plan through its whole life, as a client of the API. It warns if the write bypassed the queue. */
 
+import { toPlanPath } from '../../src/client/writes/send.ts';
 import { delay } from '../../src/lib/delay.ts';
 import { describeProblem } from '../../src/lib/describe-problem.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { type Print, seconds, table } from '../../src/lib/terminal/print.ts';
 import { findWriteRoute, type Timeline } from '../../src/lib/write-route.ts';
 import { withOrgPrefix } from '../../src/plan/id.ts';
 import type { components } from '../../src/routes/generated/types.ts';
-import { type Print, seconds, table } from '../../src/terminal/print.ts';
-import { toPlanPath } from '../../src/writes/send.ts';
 import { type Api, send } from '../import/api.ts';
 import { copySample, type Sample } from './sample.ts';
 

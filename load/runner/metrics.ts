@@ -1,5 +1,5 @@
-import { quantile } from '../../bench/harness/statistics.ts';
-import { table } from '../../src/terminal/print.ts';
+import { table } from '../../src/lib/terminal/print.ts';
+import { quantile } from '../../workshop/bench/harness/statistics.ts';
 import { InvalidOptions } from './refusals.ts';
 
 export type MetricType = 'counter' | 'rate' | 'trend';

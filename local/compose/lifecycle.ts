@@ -1,9 +1,9 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { withLock } from '../../src/terminal/lock.ts';
-import { type Print, timed } from '../../src/terminal/print.ts';
-import { program } from '../../src/terminal/program.ts';
+import { withLock } from '../../src/lib/terminal/lock.ts';
+import { type Print, timed } from '../../src/lib/terminal/print.ts';
+import { program } from '../../src/lib/terminal/program.ts';
 import { toEndpoints, variables } from '../endpoints.ts';
 import { docker, readDockerInfo, signalContainer } from '../engines/docker.ts';
 import { writeEngineKind } from '../engines/engine-kind.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { type Print, timed } from '../../src/terminal/print.ts';
+import { type Print, timed } from '../../src/lib/terminal/print.ts';
 import type { Service } from '../endpoints.ts';
 import type { Instance } from '../instance.ts';
 import type { Part } from '../part.ts';

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import type { Print } from '../../src/terminal/print.ts';
-import { program } from '../../src/terminal/program.ts';
+import type { Print } from '../../src/lib/terminal/print.ts';
+import { program } from '../../src/lib/terminal/program.ts';
 import { type Instance, makeFolder } from '../instance.ts';
 import { readEngineKind } from './engine-kind.ts';
 

@@ -1,9 +1,10 @@
 /** `planbase-client/undo`. Unlike the rest of the package, it is bundled from the code of the command and the page. */
-import { readGapWarning } from '../../src/change-sets/describe.ts';
-import { findChangeSet } from '../../src/change-sets/find.ts';
-import { listCaveats, Undo } from '../../src/insurance/plan-files/change-sets/undo.ts';
+
+import { listCaveats, Undo } from '../../insurance/plan-files/change-sets/undo.ts';
+import { readGapWarning } from '../../src/client/change-sets/describe.ts';
+import { findChangeSet } from '../../src/client/change-sets/find.ts';
+import { ResponseError, type Send } from '../../src/client/writes/send.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { ResponseError, type Send } from '../../src/writes/send.ts';
 import { type ChangeOptions, toAuthorHeaders } from './change.ts';
 import type { Planbase } from './client.ts';
 import { knownErrors, PlanbaseError, readError, toDoubt } from './error.ts';

@@ -1,5 +1,5 @@
-import { createGroupQuote, listPositions } from '../../src/insurance/published/group-operations.ts';
-import type { PublishedMarkets } from '../../src/insurance/published/markets.ts';
+import { createGroupQuote, listPositions } from '../../insurance/published/group-operations.ts';
+import type { PublishedMarkets } from '../../insurance/published/markets.ts';
 import {
   createQuote,
   findPlaces,
@@ -7,11 +7,11 @@ import {
   getPlan,
   listMarkets,
   toProblem,
-} from '../../src/insurance/published/operations.ts';
-import { readFrom } from '../../src/insurance/published/read-source.ts';
-import { Reader } from '../../src/insurance/published/reader.ts';
-import { searchDrugs } from '../../src/insurance/published/search-drugs.ts';
-import { copyJson } from '../../src/json/copy.ts';
+} from '../../insurance/published/operations.ts';
+import { readFrom } from '../../insurance/published/read-source.ts';
+import { Reader } from '../../insurance/published/reader.ts';
+import { searchDrugs } from '../../insurance/published/search-drugs.ts';
+import { copyJson } from '../../src/lib/json/copy.ts';
 import type { components, operations } from '../../src/routes/generated/types.ts';
 
 type Schemas = components['schemas'];

@@ -1,12 +1,13 @@
 /** What `recover` prints, and its exit code. */
+
+import { isUndo } from '../client/writes/undo-id.ts';
 import type { HistorySummary } from '../es/history-index.ts';
 import { toShellWord } from '../lib/shell-word.ts';
+import { program } from '../lib/terminal/program.ts';
 import type { Outcome } from '../maintenance/backup/recover.ts';
 import type { Loss } from '../maintenance/losses/find-losses.ts';
 import { findDifference } from '../plan/document/difference.ts';
 import { showValue } from '../plan/document/reverse.ts';
-import { program } from '../terminal/program.ts';
-import { isUndo } from '../writes/undo-id.ts';
 import { exitCodes } from './command.ts';
 
 const maxValues = 20;

@@ -1,5 +1,5 @@
 import type { Engines } from '../engines.ts';
-import type { JsonObject } from '../json/value.ts';
+import type { JsonObject } from '../lib/json/value.ts';
 import { BackupError } from '../maintenance/backup/folder.ts';
 import { findUndeclaredMarkets } from '../maintenance/backup/undeclared-markets.ts';
 import { findLosses, readLosses } from '../maintenance/losses/find-losses.ts';

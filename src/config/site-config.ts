@@ -3,7 +3,7 @@ export interface SiteConfig {
   readonly name?: string;
   /** A `data:` URL, because the page contacts no other host. */
   readonly logo?: string;
-  /** As `#rrggbb`. The page derives its readable shades: `src/web/brand-colors.ts`. */
+  /** As `#rrggbb`. The page derives its readable shades: `web/brand-colors.ts`. */
   readonly color?: string;
   readonly phone?: string;
   readonly email?: string;

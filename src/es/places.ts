@@ -1,5 +1,5 @@
 /**
- * Where a plan is sold. The index has no rates: `src/insurance/markets/` calculates with those. Indices of earlier versions have one
+ * Where a plan is sold. The index has no rates: `insurance/markets/` calculates with those. Indices of earlier versions have one
  * nested document for each rating area, and ZIP codes after the slash; the queries here work on them, too.
  */
 import type { Plan } from '../plan/types.ts';

@@ -1,5 +1,5 @@
-import { isObject, type Json as JsonValue, member } from '../json/value.ts';
 import { Failure } from '../lib/failure.ts';
+import { isObject, type Json as JsonValue, member } from '../lib/json/value.ts';
 import { ownerOf, type Reservation } from '../limits/shared-limit.ts';
 import type { Plan } from '../plan/types.ts';
 import { Json, problem } from '../routes/answer.ts';

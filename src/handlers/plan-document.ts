@@ -1,5 +1,5 @@
 import { tree } from '../es/generated/tree.ts';
-import { canonical } from '../json/canonical.ts';
+import { canonical } from '../lib/json/canonical.ts';
 import { forEachNode, forEachPossibleNode } from '../plan/document/tree.ts';
 import { states } from '../plan/states.ts';
 import type { Plan } from '../plan/types.ts';

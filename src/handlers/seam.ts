@@ -1,4 +1,4 @@
-/** All that the store knows of the insurance half. `insurance/` implements it, and `src/roles/api.ts` passes it in. */
+/** All that the store knows of the insurance half. `insurance/handlers/` implements it, and `src/roles/api.ts` passes it in. */
 import type { FindCounties } from '../es/reading/places.ts';
 import type { MarketMove, Plan } from '../plan/types.ts';
 import type { AllHandlers } from '../routes/generated/handlers.ts';

@@ -1,4 +1,4 @@
-import type { Json, JsonObject } from '../json/value.ts';
+import type { Json, JsonObject } from '../lib/json/value.ts';
 import { maxChanges } from '../plan/document/difference.ts';
 import type { Conflict } from '../plan/document/merge.ts';
 import { describeValues, obstacles, reverseChange } from '../plan/document/reverse.ts';

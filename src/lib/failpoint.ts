@@ -1,5 +1,5 @@
 /**
- * Failpoints are the steps of the write protocol, under their names in the model (`model/names.ts`): every effect of a
+ * Failpoints are the steps of the write protocol, under their names in the model (`workshop/model/names.ts`): every effect of a
  * process on another process, Redis, RabbitMQ or Elasticsearch. With the setting `FAILPOINT`, a process kills or
  * freezes itself at one of them, so that tests can cover a crash between any two steps.
  */

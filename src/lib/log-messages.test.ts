@@ -32,7 +32,9 @@ function findMessages(text: string): string[] {
 }
 
 test('docs/reference/metrics.md explains every warning and error', () => {
-  const files = [...new Bun.Glob('src/**/*.ts').scanSync('.')].filter((file) => !/test|generated/.test(file));
+  const files = [...new Bun.Glob('{src,insurance,web}/**/*.ts').scanSync('.')].filter(
+    (file) => !/test|generated/.test(file),
+  );
   const texts = files.map((file) => readFileSync(file, 'utf8')).filter((text) => /logger[[.]/.test(text));
   const logged = new Set(texts.flatMap(findMessages));
   const section =

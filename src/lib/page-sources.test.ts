@@ -1,7 +1,7 @@
 import { expect, spyOn, test } from 'bun:test';
-import { root } from '../terminal/program.ts';
-import { build } from '../web/build.ts';
+import { build } from '../../web/build.ts';
 import { listPageSources } from './page-sources.ts';
+import { root } from './terminal/program.ts';
 
 test('the hash covers every file that the bundler reads', async () => {
   const bundle = Bun.build;
@@ -12,7 +12,7 @@ test('the hash covers every file that the bundler reads', async () => {
     return built;
   });
   await build();
-  expect(read).toContain('src/insurance/rules/quote/quote.ts');
+  expect(read).toContain('insurance/rules/quote/quote.ts');
   const hashed = new Set(listPageSources(root));
   expect(read.filter((path) => !hashed.has(path) && !/node_modules\/|^node:/.test(path))).toEqual([]);
 }, 60_000);

@@ -6,7 +6,7 @@ import { join, sep } from 'node:path';
 export const hashName = 'hash.json';
 
 const patterns = [
-  'src/**/*.{ts,tsx,js,json,css,po}',
+  '{src,insurance,web}/**/*.{ts,tsx,js,json,css,po}',
   'packages/planbase-client/*.ts',
   'examples/*.{csv,json}',
   'test/fixtures/{plan,seed-queries}.json',
@@ -14,7 +14,8 @@ const patterns = [
 
 const unused = [
   /\.(test|test-d|fixture)\.ts$/,
-  /^src\/(web\/generated|consumers|handlers|maintenance|relay|roles|store)\//,
+  /^src\/(consumers|handlers|maintenance|roles|store)\//,
+  /^(insurance\/handlers|web\/generated)\//,
   /^packages\/planbase-client\/(build|write-types)\.ts$/,
 ];
 

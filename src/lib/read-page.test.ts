@@ -12,14 +12,14 @@ async function makeRelease(afterwards = '') {
   const files = {
     'package.json': '{"dependencies":{"preact":"1.0.0"}}',
     'src/plan/rule.ts': 'old',
-    'src/web/generated/main.js': 'released',
-    'src/web/build.ts': `require('node:fs').appendFileSync('builds', '.');
+    'web/generated/main.js': 'released',
+    'web/build.ts': `require('node:fs').appendFileSync('builds', '.');
       console.log(JSON.stringify({ 'main.js': await Bun.file('src/plan/rule.ts').text() }));
       ${afterwards}`,
     builds: '',
   };
   for (const [path, text] of Object.entries(files)) await write(path, text);
-  await write(`src/web/generated/${hashName}`, JSON.stringify(hashPageSources(root)));
+  await write(`web/generated/${hashName}`, JSON.stringify(hashPageSources(root)));
   return { root, write, countBuilds: () => readFileSync(join(root, 'builds')).length };
 }
 

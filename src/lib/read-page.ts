@@ -18,7 +18,7 @@ export async function readPage(root = join(import.meta.dir, '../..')): Promise<B
   const chosen = process.env[testPageVariable];
   if (chosen) return readFolder(chosen);
   const hash = hashPageSources(root);
-  const released = join(root, 'src/web/generated');
+  const released = join(root, 'web/generated');
   if (hash === (await Bun.file(join(released, hashName)).json().catch(ignore))) return readFolder(released);
 
   const cache = join(root, '.planbase/page.json');
@@ -40,7 +40,7 @@ async function readFolder(folder: string): Promise<Bundles> {
 
 /** In another process, so that the API doesn't keep the bundler's memory. */
 async function buildApart(root: string): Promise<Bundles> {
-  const command = [process.execPath, '--no-install', 'src/web/build.ts', '--print'];
+  const command = [process.execPath, '--no-install', 'web/build.ts', '--print'];
   const child = Bun.spawn(command, { cwd: root, stderr: 'pipe' });
   const [output, errors, code] = await Promise.all([child.stdout.text(), child.stderr.text(), child.exited]);
   if (code !== 0) throw new ExplainedError(errors.trim() || `The page's build ended with exit code ${code}.`);

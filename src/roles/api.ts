@@ -1,3 +1,4 @@
+import { insuranceOff } from '../../insurance/handlers/off.ts';
 import type { IssuerKeys } from '../auth/issuer-keys.ts';
 import { createPublicAccess } from '../auth/public-access.ts';
 import { createSignIn } from '../auth/sign-in.ts';
@@ -11,7 +12,6 @@ import { findNodeRefusal } from '../es/node-refusal.ts';
 import { type Node, NodeWatch } from '../es/node-watch.ts';
 import type { Limits } from '../handlers/context.ts';
 import { createCounts } from '../handlers/counts.ts';
-import { insuranceOff } from '../handlers/insurance/off.ts';
 import { furtherFaults, handlers } from '../handlers/operations/all.ts';
 import { requireReady } from '../handlers/operations/health.ts';
 import type { InsuredContext } from '../handlers/seam.ts';
@@ -77,7 +77,7 @@ export async function runApi(
   stopping: AbortSignal,
 ): Promise<void> {
   const hasInsurance = config.insurance !== 'off';
-  const quoting = hasInsurance ? await import('../handlers/insurance/on.ts') : undefined;
+  const quoting = hasInsurance ? await import('../../insurance/handlers/on.ts') : undefined;
   const names = new Names(config.namePrefix);
   const store = openStore(config, logger, names);
   watchDurability(store);

@@ -1,7 +1,11 @@
 import { type Config, sharedSettings } from '../config.ts';
+import { drain } from '../consumers/dead-letters/drain.ts';
 import { Broker } from '../consumers/queues/broker.ts';
+import { deleteFormerQueues } from '../consumers/relay/former-queues.ts';
+import { measurePipeline } from '../consumers/relay/queue-gauges.ts';
+import { relay } from '../consumers/relay/relay.ts';
+import { sweep } from '../consumers/relay/sweeper.ts';
 import { StallReporter } from '../consumers/stall-reporter.ts';
-import { drain } from '../dead-letters/drain.ts';
 import { openSearch } from '../es/client.ts';
 import { checkEveryMs } from '../lib/delay.ts';
 import { serveHealth } from '../lib/health.ts';
@@ -12,10 +16,6 @@ import { measurePauses } from '../metrics/pauses.ts';
 import { measureRelay, measureSweeper } from '../metrics/relay.ts';
 import { measureRedis } from '../metrics/store.ts';
 import { Names } from '../names.ts';
-import { deleteFormerQueues } from '../relay/former-queues.ts';
-import { measurePipeline } from '../relay/queue-gauges.ts';
-import { relay } from '../relay/relay.ts';
-import { sweep } from '../relay/sweeper.ts';
 import {
   closeStore,
   isConnected,

@@ -1,4 +1,4 @@
-import { type JsonMessages, parseJson } from '../json/parse.ts';
+import { type JsonMessages, parseJson } from '../lib/json/parse.ts';
 import { HttpProblemError } from './answer.ts';
 import type { Check, Fault } from './generated/validators.js';
 

@@ -3,7 +3,7 @@
  * those that `SearchRequest` lists in words. Whatever has no exact equivalent stays, so that the schema refuses it.
  */
 import { properties } from '../es/generated/mapping.ts';
-import { isObject, type Json, type JsonObject } from '../json/value.ts';
+import { isObject, type Json, type JsonObject } from '../lib/json/value.ts';
 import { type Check, checkSearchRequest } from './generated/validators.js';
 
 type Respell = (value: Json) => Json;

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'bun:test';
 import { Follower } from '../../docs/follower.ts';
-import { canonical } from '../../src/json/canonical.ts';
+import { canonical } from '../../src/lib/json/canonical.ts';
 import { importAll, planLine, readLines } from '../support/imports.ts';
 import { scrape } from '../support/metrics.ts';
 import { call, token, until } from '../support/planbase.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { canonical } from '../../src/json/canonical.ts';
+import { canonical } from '../../src/lib/json/canonical.ts';
 import { importAll, ndjson } from '../support/imports.ts';
 import { api, call, token } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';

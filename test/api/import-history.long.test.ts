@@ -1,8 +1,8 @@
 import { expect, test } from 'bun:test';
 import { join } from 'node:path';
-import { readStated } from '../../src/insurance/plan-files/convert.fixture.ts';
-import { decide } from '../../src/insurance/plan-files/decide.ts';
-import { FilesApi, SinglePlans } from '../../src/web/ui/worker/api.ts';
+import { readStated } from '../../insurance/plan-files/convert.fixture.ts';
+import { decide } from '../../insurance/plan-files/decide.ts';
+import { FilesApi, SinglePlans } from '../../web/ui/worker/api.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 import { startPlanbase, waitMs } from '../support/own-planbase.ts';

@@ -1,8 +1,8 @@
 import { expect, setDefaultTimeout, test } from 'bun:test';
 import { join } from 'node:path';
-import { writeMarket } from '../../src/insurance/plan-files/cms/market.fixture.ts';
-import { toRow, writeLandscape } from '../../src/insurance/plan-files/landscape/landscape.fixture.ts';
-import { FilesApi, SinglePlans } from '../../src/web/ui/worker/api.ts';
+import { writeMarket } from '../../insurance/plan-files/cms/market.fixture.ts';
+import { toRow, writeLandscape } from '../../insurance/plan-files/landscape/landscape.fixture.ts';
+import { FilesApi, SinglePlans } from '../../web/ui/worker/api.ts';
 import { makeMarketFiles } from '../fixtures/market-files.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';

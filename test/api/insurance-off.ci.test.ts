@@ -107,7 +107,7 @@ test.each([
 test('of the insurance half, it has loaded only rules for writes', async () => {
   await role.stop();
   const modules = role.log().find(({ msg }) => msg === 'modules')['modules'] as string[];
-  const folders = modules.flatMap((path) => /(?<=^src\/insurance\/).+(?=\/)/.exec(path) ?? []);
+  const folders = modules.flatMap((path) => /(?<=^insurance\/)(?!handlers\/).+(?=\/)/.exec(path) ?? []);
   expect(new Set(folders)).toEqual(
     new Set(['rules', 'rules/care', 'rules/document', 'rules/drugs', 'rules/rating']),
   );

@@ -2,9 +2,9 @@
 import { afterAll, expect, test } from 'bun:test';
 import { makeExampleMarket } from '../../cli/examples/market.ts';
 import { handlers } from '../../compat/1.1/src/handlers/operations/all.ts';
+import { Markets } from '../../insurance/markets/markets.ts';
 import { openSearch } from '../../src/es/client.ts';
 import { createCounts } from '../../src/handlers/counts.ts';
-import { Markets } from '../../src/insurance/markets/markets.ts';
 import { SharedLimit } from '../../src/limits/shared-limit.ts';
 import { Metrics } from '../../src/metrics/metrics.ts';
 import { Tail } from '../../src/store/cache/tail.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'bun:test';
-import { describeUndo } from '../../src/change-sets/describe.ts';
-import { listChangeSets, listWrites } from '../../src/change-sets/history.ts';
-import { readUndone, toListed } from '../../src/change-sets/undone.ts';
-import { Undo } from '../../src/insurance/plan-files/change-sets/undo.ts';
+import { Undo } from '../../insurance/plan-files/change-sets/undo.ts';
+import { describeUndo } from '../../src/client/change-sets/describe.ts';
+import { listChangeSets, listWrites } from '../../src/client/change-sets/history.ts';
+import { readUndone, toListed } from '../../src/client/change-sets/undone.ts';
 import { call } from '../support/planbase.ts';
 import { openOrg, put, remove } from '../support/transactions.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import { toCollectorVariables } from '../../src/config/collector.ts';
-import { canonical } from '../../src/json/canonical.ts';
+import { canonical } from '../../src/lib/json/canonical.ts';
 import { readLines, startImport } from '../support/imports.ts';
 import { peakMiB, resetPeak, residentMiB } from '../support/memory.ts';
 import { token } from '../support/planbase.ts';

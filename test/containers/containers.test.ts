@@ -100,7 +100,7 @@ test("the image's files take at most 55 MB, and include the page of its sources"
     engine.run(['docker', 'run', '--rm', '--read-only', '--entrypoint', program, 'planbase', ...args]);
   expect(Number.parseInt(await run('du', '--summarize', '--bytes', '/app'), 10)).toBeLessThan(55e6);
   const hash = "(await import('./src/lib/page-sources.ts')).hashPageSources('.')";
-  const built = JSON.parse(await run('cat', 'src/web/generated/hash.json'));
+  const built = JSON.parse(await run('cat', 'web/generated/hash.json'));
   expect(await run('bun', '--print', hash)).toBe(`${built}\n`);
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import { readFileSync } from 'node:fs';
-import { root } from '../../src/terminal/program.ts';
+import { root } from '../../src/lib/terminal/program.ts';
 import { compile, openFolder } from './signatures/declarations.ts';
 
 const listOperations = (commit: string) =>

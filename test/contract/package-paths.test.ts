@@ -1,9 +1,9 @@
 /** Programs can import any file of the releases up to 1.2.0. If a test fails after a move, see compat/README.md. */
 import { describe, expect, test } from 'bun:test';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import manifest from '../../package.json' with { type: 'json' };
-import { root } from '../../src/terminal/program.ts';
+import { root } from '../../src/lib/terminal/program.ts';
 import { listSince } from '../upgrade/releases.ts';
 import { isBundle, listExports, resolve } from './package.ts';
 
@@ -75,19 +75,23 @@ describe.each(listSince('5d26b2ef').map(({ commit }) => commit))('the package of
   });
 });
 
-const files = [...new Bun.Glob('{cli,examples,local,src}/**/*').scanSync({ cwd: root })].filter(
-  (path) => !/\.(test|test-d|fixture)\.ts$|__pycache__/.test(path),
-);
+test('no pattern for an old path hides a released file that has stayed in its place', () => {
+  const isHidden = (path: string) =>
+    resolve(path) !== path && resolve(path).replace(/^compat\/[\d.]+\//, '') !== path;
+  const stayed = readPackage('6a2ec5f1')
+    .map(([path]) => path)
+    .filter((path) => existsSync(join(root, path)));
+  expect(stayed.filter(isHidden)).toEqual([]);
+});
 
-test('no pattern for an old path hides a file of today', () => {
-  const isHidden = (path: string) => resolve(path)?.replace(/^compat\/[\d.]+\//, '') !== path;
-  expect(files.filter(isHidden)).toEqual([]);
+test('the folders that moved to the top have no second public path', () => {
+  expect(resolve('src/insurance/rules/dated.ts')).toBe('insurance/rules/dated.ts');
+  expect(['insurance/rules/dated.ts', 'web/api.ts'].filter(resolve)).toEqual([]);
 });
 
 test('Node.js and esbuild find the same files as Bun', () => {
   const all = listSince('5d26b2ef')
     .flatMap(({ commit }) => readPackage(commit))
-    .concat(files.map((path) => [path]))
     .flatMap(([path]) => [path, ...listSpellings(path)])
     // In esbuild, a `*` also matches nothing.
     .filter((path) => !(`./${path}*` in manifest.exports));

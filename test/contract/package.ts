@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { root } from '../../src/terminal/program.ts';
+import { root } from '../../src/lib/terminal/program.ts';
 
 /** Returns the file that a path of the package leads to. The package resolves its own name here. */
 export function resolve(path: string): string | undefined {

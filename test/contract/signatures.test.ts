@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../src/terminal/program.ts';
+import { root } from '../../src/lib/terminal/program.ts';
 import { listSince } from '../upgrade/releases.ts';
 import { resolve } from './package.ts';
 import { choosePublic, pickPublic } from './public-modules.ts';

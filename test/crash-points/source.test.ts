@@ -1,7 +1,7 @@
 // First: the type checker blocks this process for seconds, in which no connection to the instance may be pending.
 import './source.ts';
 import { expect, test } from 'bun:test';
-import { actionNames } from '../../model/names.ts';
+import { actionNames } from '../../workshop/model/names.ts';
 import { cases } from './cases.ts';
 import { source } from './source.ts';
 

@@ -5,7 +5,7 @@ const root = dirname(dirname(import.meta.dir));
 /** Modules whose functions call an engine. */
 const engines = /^src\/(store\/|es\/|consumers\/queues\/(broker|admin-channel)\.ts$)/;
 /** The loops that bring writes from the stream to the indices and repair the indices, except their metrics. */
-const loops = /^src\/(relay\/(?!queue-gauges)|consumers\/|dead-letters\/|maintenance\/(rebuild|drift)\/)/;
+const loops = /^src\/(consumers\/(?!relay\/queue-gauges)|maintenance\/(rebuild|drift)\/)/;
 
 /** A call of `failpoint` in the source. */
 export interface SourceStep {
@@ -32,7 +32,7 @@ function readSource(): Source {
   const unnamed: string[] = [];
   for (const file of program.getSourceFiles()) {
     const path = relative(root, file.fileName);
-    if (!path.startsWith('src/') || path.includes('.test')) continue;
+    if (!/^(src|insurance)\//.test(path) || path.includes('.test')) continue;
     const place = (node: ts.Node) =>
       `${path}:${file.getLineAndCharacterOfPosition(node.getStart()).line + 1}`;
     const calls = findCalls(checker, file);
@@ -85,7 +85,11 @@ function isInStep({ inStep, by }: Call, all: readonly Call[]): boolean {
 
 function createProgram(): ts.Program {
   const { config } = ts.readConfigFile(join(root, 'tsconfig.json'), ts.sys.readFile);
-  const { options, fileNames } = ts.parseJsonConfigFileContent({ ...config, include: ['src'] }, ts.sys, root);
+  const { options, fileNames } = ts.parseJsonConfigFileContent(
+    { ...config, include: ['src', 'insurance'] },
+    ts.sys,
+    root,
+  );
   return ts.createProgram(fileNames, options);
 }
 

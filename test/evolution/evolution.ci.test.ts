@@ -73,7 +73,7 @@ export const source: Schemas['HitSource'] = { copayMax: 1, monthlyFee: 5 };
 export const loose: Schemas['MergePatch'] = { riders: rider };
 `,
   );
-  const include = ['src/main.ts', 'src/**/*.d.ts', 'src/copay-max.test-d.ts'];
+  const include = ['src/main.ts', 'src/**/*.d.ts', 'insurance/**/*.d.ts', 'src/copay-max.test-d.ts'];
   tree.write('source.json', JSON.stringify({ extends: './tsconfig.json', include }));
   const check = await tree.run(
     'node',
@@ -178,7 +178,7 @@ test('joins with the new child are rewritten, and have the same results', async 
 });
 
 test('a copy of the plan has a child of its own', async () => {
-  const { copyPlan } = await import(join(tree.folder, 'src/web/admin/sheet/new-plan.ts'));
+  const { copyPlan } = await import(join(tree.folder, 'web/admin/sheet/new-plan.ts'));
   const body = copyPlan(await readObject(own.objectId), { id: 'copy', planYear: undefined }, '2026-12-01');
   expect((await call('POST', '/v1/plans', { base, body })).status).toBe(201);
   expect(await readObject('copy:rider-1')).toEqual({ ...rider, objectId: 'copy:rider-1', monthlyFee: 15 });

@@ -2,7 +2,7 @@
 import { afterAll, describe, expect, setDefaultTimeout, test } from 'bun:test';
 import type { Locator } from 'playwright-core';
 import { serveFolder } from '../../cli/publish/serve.ts';
-import { texts } from '../../src/web/messages/catalog.fixture.ts';
+import { texts } from '../../web/messages/catalog.fixture.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { expectGoodView } from '../support/good-view.ts';

@@ -1,6 +1,6 @@
 /** `./dev page`, in front of the test instance. */
 import { expect, setDefaultTimeout, test } from 'bun:test';
-import { build } from '../../src/web/build.ts';
+import { build } from '../../web/build.ts';
 import { atEnd } from '../support/at-end.ts';
 import { api, instance } from '../support/planbase.ts';
 import { openExamples, signIn } from './page.ts';

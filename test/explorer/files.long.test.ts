@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, setDefaultTimeout, test } from 'bun:test';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
-import { writeMarket } from '../../src/insurance/plan-files/cms/market.fixture.ts';
-import { toRow, writeLandscape } from '../../src/insurance/plan-files/landscape/landscape.fixture.ts';
-import { makeVariants } from '../../src/insurance/rules/checks/variants.fixture.ts';
-import { makePlan } from '../../src/insurance/rules/document/make.ts';
+import { writeMarket } from '../../insurance/plan-files/cms/market.fixture.ts';
+import { toRow, writeLandscape } from '../../insurance/plan-files/landscape/landscape.fixture.ts';
+import { makeVariants } from '../../insurance/rules/checks/variants.fixture.ts';
+import { makePlan } from '../../insurance/rules/document/make.ts';
 import { startBrowser } from '../docs/browser.ts';
 import { makeMarketFiles } from '../fixtures/market-files.ts';
 import { expectGoodView } from '../support/good-view.ts';

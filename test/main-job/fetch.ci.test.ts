@@ -4,11 +4,11 @@ import { zipSync } from 'fflate';
 import { rxTerms, toDrugsJson } from '../../cli/drugs/drugs-json.fixture.ts';
 import { writeExampleMarket } from '../../cli/examples.ts';
 import { FileServer } from '../../cli/fetch/file-server.fixture.ts';
-import { mapEach, readList } from '../../local/api.ts';
 import {
   type ExchangeMarket,
   makeExchangeTables,
-} from '../../src/insurance/plan-files/cms/state-exchanges.fixture.ts';
+} from '../../insurance/plan-files/cms/state-exchanges.fixture.ts';
+import { mapEach, readList } from '../../local/api.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 import { api, call, instance, token } from '../support/planbase.ts';

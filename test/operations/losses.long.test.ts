@@ -2,8 +2,8 @@
 import { expect, test } from 'bun:test';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { listChangeSets } from '../../src/change-sets/history.ts';
-import { readUndone, toListed } from '../../src/change-sets/undone.ts';
+import { listChangeSets } from '../../src/client/change-sets/history.ts';
+import { readUndone, toListed } from '../../src/client/change-sets/undone.ts';
 import { trim } from '../../src/store/indexing/changes.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { startPlanbase, waitMs } from '../support/own-planbase.ts';

@@ -101,7 +101,7 @@ describe.each([
     const installed = join(home, 'node_modules/planbase');
     // Otherwise, a release would not recognize its own bundles.
     expect(listPageSources(installed)).toEqual(listPageSources(instance.root));
-    appendFileSync(join(installed, 'src/web/main.tsx'), "console.log('Changed since the release');");
+    appendFileSync(join(installed, 'web/main.tsx'), "console.log('Changed since the release');");
     // Unlike permissions, a file in the folder's place also stops root.
     rmSync(join(installed, '.planbase'), { recursive: true, force: true });
     writeFileSync(join(installed, '.planbase'), '');

@@ -16,15 +16,15 @@ interface FoundPatterns {
   readonly dynamic: readonly string[];
 }
 
-const folder = join(import.meta.dir, '../../src');
+const folder = join(import.meta.dir, '../..');
 
-/** Returns every regular expression in `src`, including patterns of the contract in generated code, but no tests. */
+/** Returns every regular expression in `src` and `insurance`, including patterns of the contract in generated code, but no tests. */
 export async function findPatterns(): Promise<FoundPatterns> {
   const patterns: FoundPattern[] = [];
   const dynamic: string[] = [];
-  for await (const file of new Glob('**/*.{ts,js}').scan({ cwd: folder, absolute: true })) {
+  for await (const file of new Glob('{src,insurance}/**/*.{ts,js}').scan({ cwd: folder, absolute: true })) {
     // In clients, a slow expression would stop only whoever has typed the text or opened the file.
-    if (/\.(?:test|fixture|test-d|d)\.ts$|\/(?:web|sheets|plan-files|people-files)\//.test(file)) continue;
+    if (/\.(?:test|fixture|test-d|d)\.ts$|\/(?:sheets|plan-files|people-files)\//.test(file)) continue;
     const text = await Bun.file(file).text();
     const found = findPatternsIn(
       ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true),

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'bun:test';
 // The checker in plain JavaScript. The main entry of the package would start a worker or another program.
 import { checkSync } from 'recheck/lib/browser.js';
 import ts from 'typescript';
-import { quantity } from '../../src/insurance/rules/drugs/strength.ts';
+import { quantity } from '../../insurance/rules/drugs/strength.ts';
 import { expectLinearTime } from '../support/linear-time.ts';
 import { type FoundPattern, findPatterns, findPatternsIn } from './find.ts';
 
@@ -68,9 +68,9 @@ describe('every regular expression takes linear time', () => {
     // The format `regex` of ajv-formats: it is bundled, but no schema uses it.
     expect(dynamic.toSorted()).toEqual([
       // It refuses a pattern with unbounded repetition.
-      'es/reading/phrase.ts in compile',
+      'src/es/reading/phrase.ts in compile',
       `${composed.at} in no function`,
-      'routes/generated/validators.js in regex',
+      'src/routes/generated/validators.js in regex',
     ]);
   });
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
 import { type Answer, call } from '../../local/api.ts';
-import { canonical } from '../../src/json/canonical.ts';
-import { toPlanPath } from '../../src/writes/send.ts';
+import { toPlanPath } from '../../src/client/writes/send.ts';
+import { canonical } from '../../src/lib/json/canonical.ts';
 import { compareHistory, type Recorded } from '../../workshop/journal/history.ts';
 import { readStored } from '../../workshop/journal/plans.ts';
 import type { Write } from '../../workshop/journal/write.ts';

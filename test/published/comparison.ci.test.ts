@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { exampleDrugNames, makeExampleLists } from '../../cli/examples/drugs.ts';
 import { addExamples } from '../../cli/publish/from-examples.ts';
 import { openSite } from '../../cli/publish/site.ts';
-import { openFolder } from '../../src/insurance/published/folder.ts';
-import { readFrom } from '../../src/insurance/published/read-source.ts';
+import { openFolder } from '../../insurance/published/folder.ts';
+import { readFrom } from '../../insurance/published/read-source.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { counties, makePlan, readAll, toEdition } from './support.ts';
 

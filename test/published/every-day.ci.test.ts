@@ -6,20 +6,20 @@
 import { afterAll, expect, setDefaultTimeout, test } from 'bun:test';
 import { quoteAsAdvised } from '../../cli/quote/advise.ts';
 import { describeQuote } from '../../cli/quote/print.ts';
-import { describeClient } from '../../src/insurance/people-files/book/groups.ts';
-import { renewBook } from '../../src/insurance/people-files/book/renew-book.ts';
+import { describeClient } from '../../insurance/people-files/book/groups.ts';
+import { renewBook } from '../../insurance/people-files/book/renew-book.ts';
 import {
   makeRenewalMarkets,
   plan,
   quoteRenewal,
   toTestId,
-} from '../../src/insurance/rules/renewal/renewal.fixture.ts';
-import { toQuery } from '../../src/web/address/query.ts';
-import { toHouseholdRequest } from '../../src/web/address/request.ts';
-import { toCase } from '../../src/web/broker/book/letter.ts';
-import { describeNextStep } from '../../src/web/broker/book/next-step.ts';
-import { askFromStart, readCalendar, toFirstDay } from '../../src/web/shop/finder/start-date.ts';
-import { describeDeadline } from '../../src/web/ui/deadline.ts';
+} from '../../insurance/rules/renewal/renewal.fixture.ts';
+import { toQuery } from '../../web/address/query.ts';
+import { toHouseholdRequest } from '../../web/address/request.ts';
+import { toCase } from '../../web/broker/book/letter.ts';
+import { describeNextStep } from '../../web/broker/book/next-step.ts';
+import { askFromStart, readCalendar, toFirstDay } from '../../web/shop/finder/start-date.ts';
+import { describeDeadline } from '../../web/ui/deadline.ts';
 import { setDay } from '../support/day.ts';
 
 setDefaultTimeout(60_000);

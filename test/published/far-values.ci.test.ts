@@ -5,9 +5,9 @@ import fc from 'fast-check';
 import { Edition } from '../../cli/publish/edition.ts';
 import { addFiles } from '../../cli/publish/from-files.ts';
 import { openSite } from '../../cli/publish/site.ts';
+import { ageBands } from '../../insurance/rules/rating/premium.ts';
+import { toCsv } from '../../insurance/sheets/csv.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
-import { ageBands } from '../../src/insurance/rules/rating/premium.ts';
-import { toCsv } from '../../src/insurance/sheets/csv.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { org, readAll } from './support.ts';
 

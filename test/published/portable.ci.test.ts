@@ -4,7 +4,7 @@ import { expect, onTestFinished, setDefaultTimeout, test } from 'bun:test';
 import { cpSync, mkdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { unzipSync } from 'fflate';
-import { root } from '../../src/terminal/program.ts';
+import { root } from '../../src/lib/terminal/program.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
 import { toDayVariables, usualDay } from '../support/usual-day.ts';
@@ -77,6 +77,8 @@ for (const name of [
   'local',
   'packages',
   'src',
+  'insurance',
+  'web',
   'compose',
   'test/fixtures',
   'openapi.yaml',

@@ -1,11 +1,11 @@
 /** Readers of a site that changes, on hosts that misbehave. */
 import { afterEach, describe, expect, setDefaultTimeout, setSystemTime, test } from 'bun:test';
+import { readAge } from '../../insurance/published/age.ts';
+import { Cache } from '../../insurance/published/cache.ts';
+import { createPublishedApi } from '../../insurance/published/fetch.ts';
+import { openFolder } from '../../insurance/published/folder.ts';
+import { PublishedMarkets } from '../../insurance/published/markets.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
-import { readAge } from '../../src/insurance/published/age.ts';
-import { Cache } from '../../src/insurance/published/cache.ts';
-import { createPublishedApi } from '../../src/insurance/published/fetch.ts';
-import { openFolder } from '../../src/insurance/published/folder.ts';
-import { PublishedMarkets } from '../../src/insurance/published/markets.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { setDay } from '../support/day.ts';
 import { counties, makePlan, publish, readAll } from './support.ts';

@@ -2,9 +2,9 @@
 import { describe, expect, setDefaultTimeout, test } from 'bun:test';
 import { join, resolve } from 'node:path';
 import { listDeclarations, makeExampleMarket } from '../../cli/examples/market.ts';
+import { textOf } from '../../insurance/sheets/row.ts';
+import { openTables } from '../../insurance/sheets/table.ts';
 import { openMarkets } from '../../packages/planbase-quotes/index.ts';
-import { textOf } from '../../src/insurance/sheets/row.ts';
-import { openTables } from '../../src/insurance/sheets/table.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { openPage } from './open-page.ts';
 import { org, planbase, publish } from './support.ts';

@@ -3,8 +3,8 @@ import { join, relative } from 'node:path';
 import { makeExampleMarket } from '../../cli/examples/market.ts';
 import { Edition } from '../../cli/publish/edition.ts';
 import { openSite } from '../../cli/publish/site.ts';
-import { openFolder } from '../../src/insurance/published/folder.ts';
-import { readFrom } from '../../src/insurance/published/read-source.ts';
+import { openFolder } from '../../insurance/published/folder.ts';
+import { readFrom } from '../../insurance/published/read-source.ts';
 import { readEnd } from '../support/command.ts';
 
 export const org = 'example.com';

@@ -1,7 +1,7 @@
 /** What the people of an organization do. */
 import { Edition } from '../../cli/publish/edition.ts';
 import { addStore } from '../../cli/publish/from-store.ts';
-import { listBenchmarkGroups } from '../../src/insurance/rules/rating/declaration.ts';
+import { listBenchmarkGroups } from '../../insurance/rules/rating/declaration.ts';
 import { put, remove } from '../support/transactions.ts';
 import { runInProcess } from './commands.ts';
 import { importJson, importMarket } from './imports.ts';

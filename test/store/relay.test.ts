@@ -1,9 +1,9 @@
 import { afterAll, expect, test } from 'bun:test';
 import type { Broker } from '../../src/consumers/queues/broker.ts';
+import { relay } from '../../src/consumers/relay/relay.ts';
 import { Metrics } from '../../src/metrics/metrics.ts';
 import { measurePauses } from '../../src/metrics/pauses.ts';
 import { measureRelay } from '../../src/metrics/relay.ts';
-import { relay } from '../../src/relay/relay.ts';
 import { openBlocking } from '../../src/store/connection.ts';
 import { until } from '../support/until.ts';
 import { startStore } from './own-store.ts';

@@ -1,6 +1,6 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../src/terminal/program.ts';
+import { root } from '../../src/lib/terminal/program.ts';
 
 /** Copies the project as a clone would have it, but with the changes that are not committed. */
 export function copyCheckout(target: string): void {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Api } from '../../local/api.ts';
 import { PlanbaseError, readError } from '../../packages/planbase-client/error.ts';
-import { canonical } from '../../src/json/canonical.ts';
+import { canonical } from '../../src/lib/json/canonical.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { shorten } from '../journal/history.ts';
 import { toRoute, type Write } from '../journal/write.ts';

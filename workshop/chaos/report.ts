@@ -1,4 +1,4 @@
-import { table } from '../../src/terminal/print.ts';
+import { table } from '../../src/lib/terminal/print.ts';
 import { everyMs } from './client.ts';
 import { describe } from './faults.ts';
 import type { Findings } from './judge.ts';

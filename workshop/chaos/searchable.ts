@@ -1,6 +1,6 @@
 import { type Api, call, read } from '../../local/api.ts';
+import { toPlanPath } from '../../src/client/writes/send.ts';
 import type { Plan } from '../../src/plan/types.ts';
-import { toPlanPath } from '../../src/writes/send.ts';
 
 const everyMs = 100;
 

@@ -1,15 +1,15 @@
-import { benches, earlierNames, removedNames } from '../../bench/all.ts';
-import type { Bench, LoneBench, LonePlace } from '../../bench/bench.ts';
-import { ownRoot } from '../../bench/harness/processes.ts';
-import { describeFindings, type Findings, type Pair } from '../../bench/harness/turns.ts';
 import { toEndpoints } from '../../local/endpoints.ts';
 import { type Environment, type Instance, openInstance, replicasVariable } from '../../local/instance.ts';
 import { fetchToken, type TokenRequest } from '../../local/token.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { onInterrupt, unlessAborted } from '../../src/terminal/interrupt.ts';
-import { seconds } from '../../src/terminal/print.ts';
+import { onInterrupt, unlessAborted } from '../../src/lib/terminal/interrupt.ts';
+import { seconds } from '../../src/lib/terminal/print.ts';
 import { checkOut } from '../../test/upgrade/check-out.ts';
+import { benches, earlierNames, removedNames } from '../bench/all.ts';
+import type { Bench, LoneBench, LonePlace } from '../bench/bench.ts';
+import { ownRoot } from '../bench/harness/processes.ts';
+import { describeFindings, type Findings, type Pair } from '../bench/harness/turns.ts';
 import { withDevUp, withOwnInstance } from '../own-instance.ts';
 
 const comparing = benches.flatMap(({ name, compare }) => (compare ? [name] : [])).join(', ');

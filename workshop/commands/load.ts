@@ -5,7 +5,7 @@ import { chooseInstance } from '../../local/instance.ts';
 import { defaultTokenRequest, fetchToken } from '../../local/token.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { onInterrupt } from '../../src/terminal/interrupt.ts';
+import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
 import { runLoad } from '../load/run.ts';
 import { reportFolder } from '../reports.ts';
 

@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import type { Command } from '../../src/commands/command.ts';
 
-/** Passes its options to model/main.ts, which runs in a separate process. */
+/** Passes its options to workshop/model/main.ts, which runs in a separate process. */
 export const model: Command = {
   name: 'model',
   summary: 'check the model of the write protocol',
   content: {
     purpose:
       'Checks every interleaving of the write protocol in small scenarios, and prints the shortest trace to an error, ' +
-      'if any. Without options, checks all scenarios. See model/README.md.',
+      'if any. Without options, checks all scenarios. See workshop/model/README.md.',
     usage: '[--list] [--scenario NAME] [--BOUND N …] [--without RULE]',
     options: {
       list: { text: 'List the scenarios, the bounds with their defaults, and the rules.' },
@@ -22,7 +22,7 @@ export const model: Command = {
     examples: ['model --list', 'model --scenario rebuild --commits 3', 'model --without epochAtMark'],
   },
   async run(args) {
-    const program = join(import.meta.dir, '../../model/main.ts');
+    const program = join(import.meta.dir, '../model/main.ts');
     const child = Bun.spawn([process.execPath, program, ...args], {
       stdio: ['inherit', 'inherit', 'inherit'],
     });

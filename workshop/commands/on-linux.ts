@@ -1,7 +1,7 @@
 import { openToEngines } from '../../local/instance.ts';
 import type { Commands } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { hasServers } from '../../src/terminal/program.ts';
+import { hasServers } from '../../src/lib/terminal/program.ts';
 
 /** Marks commands that install, start or control servers on this machine. Their help works everywhere. */
 export function onLinux(commands: Commands): Commands {

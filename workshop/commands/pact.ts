@@ -6,7 +6,7 @@ import { chooseInstance } from '../../local/instance.ts';
 import { defaultTokenRequest, fetchToken, requireOrg } from '../../local/token.ts';
 import { defineCommand, UsageError } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { onInterrupt } from '../../src/terminal/interrupt.ts';
+import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
 import { type Choice, verifyPacts } from '../pact/verify.ts';
 
 /** What Pact recommends: each consumer's main branch, and the versions that are in use. */

@@ -1,6 +1,6 @@
 import { chooseInstance } from '../../local/instance.ts';
 import { defineCommand } from '../../src/commands/command.ts';
-import { onInterrupt, untilAborted } from '../../src/terminal/interrupt.ts';
+import { onInterrupt, untilAborted } from '../../src/lib/terminal/interrupt.ts';
 import { watchSources } from '../watch/sources.ts';
 
 export const page = defineCommand(

@@ -5,8 +5,8 @@ import { canInstall, installPrograms, isInstalled } from '../../local/programs.t
 import { defineCommand } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { readPage } from '../../src/lib/read-page.ts';
-import { onInterrupt } from '../../src/terminal/interrupt.ts';
-import { hasServers } from '../../src/terminal/program.ts';
+import { onInterrupt } from '../../src/lib/terminal/interrupt.ts';
+import { hasServers } from '../../src/lib/terminal/program.ts';
 import { toDayVariables } from '../../test/support/usual-day.ts';
 import { screenshotFolder } from '../reports.ts';
 import { browserSuites, type Chosen, chooseSuites, hasLong } from '../suites/choose.ts';

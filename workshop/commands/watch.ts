@@ -2,7 +2,7 @@ import { runUp, startOptions, toStartEnvironment } from '../../cli/commands/up.t
 import { chooseInstance } from '../../local/instance.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { onInterrupt, untilAborted } from '../../src/terminal/interrupt.ts';
+import { onInterrupt, untilAborted } from '../../src/lib/terminal/interrupt.ts';
 import { applyChanges } from '../watch/apply-changes.ts';
 import { watchSources } from '../watch/sources.ts';
 

@@ -1,5 +1,5 @@
 import { type Api, mapEach, read, readList } from '../../local/api.ts';
-import { toPlanPath } from '../../src/writes/send.ts';
+import { toPlanPath } from '../../src/client/writes/send.ts';
 import type { Write } from './write.ts';
 
 /** A revision in the history. */

@@ -1,5 +1,5 @@
 import { type Api, read } from '../../local/api.ts';
-import type { Print } from '../../src/terminal/print.ts';
+import type { Print } from '../../src/lib/terminal/print.ts';
 
 /** The part of `GET /v1/pipeline` that the chaos and load tests use. */
 interface Pipeline {

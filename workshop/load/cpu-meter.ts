@@ -1,6 +1,6 @@
-import { cpuUsOfTrees } from '../../bench/harness/cpu.ts';
 import type { Api } from '../../local/api.ts';
 import type { Control } from '../../local/control.ts';
+import { cpuUsOfTrees } from '../bench/harness/cpu.ts';
 import { untilIdle } from '../journal/pipeline.ts';
 
 const maxWaitMs = 120_000;

@@ -1,8 +1,8 @@
 /** The provider states of HTTP interactions. docs/store/pacts.md describes them. */
 import { makePlan, makePlanWithBenefits, makePlanWithRates } from '../../contracts/consumers/plans.ts';
 import type { Answer, Api } from '../../local/api.ts';
+import { toPlanPath } from '../../src/client/writes/send.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { toPlanPath } from '../../src/writes/send.ts';
 import { writeAndWait } from './organization.ts';
 
 /** The parameters of a state, as the pact has them. */

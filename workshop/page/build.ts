@@ -1,4 +1,4 @@
-import { build, describeFailure } from '../../src/web/build.ts';
+import { build, describeFailure } from '../../web/build.ts';
 import type { Built } from './serve.ts';
 
 export const buildToDebug = (): Promise<Built> =>

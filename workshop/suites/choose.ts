@@ -74,9 +74,14 @@ export function hasLong({ suite, files }: Chosen): boolean {
   return suite.long === true || files.some(isLong);
 }
 
+/** A folder inside a suite's folder may be another suite's, as `workshop/model` is. */
 function listFiles({ runs }: Suite, root: string): string[] {
   if ('command' in runs) return [];
-  return runs.tests.flatMap((folder) =>
-    [...new Glob(`${folder}/**/*.test.ts`).scanSync({ cwd: root })].sort(),
-  );
+  const allFolders = suites.flatMap((suite) => ('tests' in suite.runs ? suite.runs.tests : []));
+  return runs.tests.flatMap((folder) => {
+    const innerFolders = allFolders.filter((other) => other.startsWith(`${folder}/`));
+    return [...new Glob(`${folder}/**/*.test.ts`).scanSync({ cwd: root })]
+      .filter((file) => !innerFolders.some((inner) => file.startsWith(`${inner}/`)))
+      .sort();
+  });
 }

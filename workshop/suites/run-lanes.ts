@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Environment, Instance } from '../../local/instance.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { seconds } from '../../src/terminal/print.ts';
+import { seconds } from '../../src/lib/terminal/print.ts';
 import { withOwnInstance } from '../own-instance.ts';
 import { reportFolder } from '../reports.ts';
 import type { Lane } from '../suites.ts';

@@ -2,8 +2,8 @@ import { closeSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { identify } from '../../local/proc/identity.ts';
 import { stopSession } from '../../local/proc/stop-session.ts';
-import { untilAborted } from '../../src/terminal/interrupt.ts';
-import { seconds } from '../../src/terminal/print.ts';
+import { untilAborted } from '../../src/lib/terminal/interrupt.ts';
+import { seconds } from '../../src/lib/terminal/print.ts';
 import type { Chosen } from './choose.ts';
 import { type Report, readJunit } from './junit.ts';
 

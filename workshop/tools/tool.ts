@@ -3,8 +3,8 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Instance, makeFolder } from '../../local/instance.ts';
 import { installPrograms } from '../../local/programs.ts';
-import { withLock } from '../../src/terminal/lock.ts';
-import { type Print, timed } from '../../src/terminal/print.ts';
+import { withLock } from '../../src/lib/terminal/lock.ts';
+import { type Print, timed } from '../../src/lib/terminal/print.ts';
 
 /** A tool for test suites that is not an npm package. */
 export interface Tool {

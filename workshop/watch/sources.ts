@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 const settleMs = 100;
 
 /** What the roles and the page import, and what generates some of that. */
-const folders = ['src', 'packages/planbase-client', 'examples', 'generator'];
+const folders = ['src', 'insurance', 'web', 'packages/planbase-client', 'examples', 'generator'];
 const contracts = ['openapi.yaml', 'contracts/asyncapi.yaml'];
 
 /** A name without an extension is a folder, which is moved without an event for its files. */

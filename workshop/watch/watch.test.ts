@@ -44,10 +44,10 @@ test('sources and the contract are noticed each time that an editor replaces the
 
 test.each([
   [['src/handlers/all.ts'], undefined],
-  [['src/web/messages/es.po'], ['src/web/messages/write-types.ts']],
+  [['web/messages/es.po'], ['web/messages/write-types.ts']],
   [['generator/main.ts'], ['run', 'generate']],
   [
-    ['src/web/main.tsx', 'openapi.yaml'],
+    ['web/main.tsx', 'openapi.yaml'],
     ['run', 'generate'],
   ],
   [['generator/example/generated', 'src/consumers/generated/asyncapi.yaml'], undefined],

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import type { Line } from '../../json/lines.ts';
+import type { Line } from '../../lib/json/lines.ts';
 import { Body } from './body.ts';
 
 const encoder = new TextEncoder();

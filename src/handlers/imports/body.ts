@@ -1,4 +1,4 @@
-import { type Line, type Reader, readLines } from '../../json/lines.ts';
+import { type Line, type Reader, readLines } from '../../lib/json/lines.ts';
 
 /** The methods that `Body` needs of a request body's reader. */
 interface BodyReader extends Reader {

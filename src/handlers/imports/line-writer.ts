@@ -1,6 +1,6 @@
 import type { Principal } from '../../auth/principal.ts';
-import type { Line } from '../../json/lines.ts';
 import { Failure } from '../../lib/failure.ts';
+import type { Line } from '../../lib/json/lines.ts';
 import { joinFacts } from '../../revision-facts.ts';
 import { problem } from '../../routes/answer.ts';
 import type { components } from '../../routes/generated/types.ts';

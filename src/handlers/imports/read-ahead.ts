@@ -1,4 +1,4 @@
-import type { Line } from '../../json/lines.ts';
+import type { Line } from '../../lib/json/lines.ts';
 import type { Bounds } from './window.ts';
 
 /**

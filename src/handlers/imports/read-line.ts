@@ -1,4 +1,4 @@
-import { type JsonMessages, parseJson } from '../../json/parse.ts';
+import { type JsonMessages, parseJson } from '../../lib/json/parse.ts';
 import type { Plan } from '../../plan/types.ts';
 import { encodeFacts } from '../../revision-facts.ts';
 import { problem } from '../../routes/answer.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import type { Line } from '../../json/lines.ts';
+import type { Line } from '../../lib/json/lines.ts';
 import { answerLines } from './window.ts';
 
 test('an unexpected error ends the import, although no further line fits', async () => {

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import type { Line } from '../../json/lines.ts';
+import type { Line } from '../../lib/json/lines.ts';
 
 /**
  * Limits of lines in flight: those that are read, but whose answers the client has not read. One line is always

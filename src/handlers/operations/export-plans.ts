@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
-import { readMember } from '../../json/read-member.ts';
 import { Failure } from '../../lib/failure.ts';
+import { readMember } from '../../lib/json/read-member.ts';
 import type { Selection } from '../../plan/selection.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';

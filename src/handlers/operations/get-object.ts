@@ -1,5 +1,5 @@
 import { tree } from '../../es/generated/tree.ts';
-import { canonical } from '../../json/canonical.ts';
+import { canonical } from '../../lib/json/canonical.ts';
 import { listNodes } from '../../plan/document/tree.ts';
 import { Json, problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';

@@ -1,5 +1,5 @@
 import { tree } from '../../es/generated/tree.ts';
-import { JsonLimitError, type JsonObject, type Json as JsonValue } from '../../json/value.ts';
+import { JsonLimitError, type JsonObject, type Json as JsonValue } from '../../lib/json/value.ts';
 import { forEachPossibleNode, listIds } from '../../plan/document/tree.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Requests } from '../../routes/generated/handlers.ts';

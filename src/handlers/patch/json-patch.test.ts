@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { copy, equal, isObject, type Json } from '../../json/value.ts';
+import { copy, equal, isObject, type Json } from '../../lib/json/value.ts';
 import { jsonPatch, type PatchOperation } from './json-patch.ts';
 
 const apply = (document: unknown, ...operations: PatchOperation[]) =>

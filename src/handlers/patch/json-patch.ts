@@ -8,7 +8,7 @@ import {
   type JsonObject,
   member,
   setMember,
-} from '../../json/value.ts';
+} from '../../lib/json/value.ts';
 
 /** One operation of a JSON patch (RFC 6902 §4) that its schema accepts. */
 export interface PatchOperation {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { copy, equal, isObject, type Json, type JsonObject } from '../../json/value.ts';
+import { copy, equal, isObject, type Json, type JsonObject } from '../../lib/json/value.ts';
 import { mergeById } from './merge-by-id.ts';
 
 const merge = (tree: unknown, parts: unknown): JsonObject =>

@@ -1,5 +1,5 @@
-import { canonical } from '../../json/canonical.ts';
-import { copy, isObject, type Json, type JsonObject, member, setMember } from '../../json/value.ts';
+import { canonical } from '../../lib/json/canonical.ts';
+import { copy, isObject, type Json, type JsonObject, member, setMember } from '../../lib/json/value.ts';
 
 /**
  * Merges parts of a plan into the plan, which is changed. An object is identified by its `objectId`, wherever it is in

@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
 import fc from 'fast-check';
-import { copy, equal, isObject, type Json, type JsonObject, member } from '../../json/value.ts';
+import { copy, equal, isObject, type Json, type JsonObject, member } from '../../lib/json/value.ts';
 import { mergePatch } from './merge-patch.ts';
 
 /** RFC 7396, Appendix A: original, patch, result. */

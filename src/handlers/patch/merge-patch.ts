@@ -1,4 +1,4 @@
-import { isObject, type Json, type JsonObject, member, setMember } from '../../json/value.ts';
+import { isObject, type Json, type JsonObject, member, setMember } from '../../lib/json/value.ts';
 
 /** Applies a merge patch by the algorithm of RFC 7396 §2. May change `target`. */
 export function mergePatch(target: Json | undefined, patch: Json): Json {

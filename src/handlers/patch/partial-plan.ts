@@ -1,4 +1,4 @@
-import type { JsonObject } from '../../json/value.ts';
+import type { JsonObject } from '../../lib/json/value.ts';
 import type { Plan, Premium } from '../../plan/types.ts';
 import { checkPlan } from '../../routes/generated/validators.js';
 import { mergeById } from './merge-by-id.ts';

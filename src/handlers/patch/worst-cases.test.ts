@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'bun:test';
 import { expectLinearTime } from '../../../test/support/linear-time.ts';
-import { canonical } from '../../json/canonical.ts';
-import { type Json, JsonLimitError, type JsonObject } from '../../json/value.ts';
+import { canonical } from '../../lib/json/canonical.ts';
+import { type Json, JsonLimitError, type JsonObject } from '../../lib/json/value.ts';
 import { checkPlan } from '../../routes/generated/validators.js';
 import { jsonPatch, type PatchOperation } from './json-patch.ts';
 import { mergeById } from './merge-by-id.ts';

@@ -1,7 +1,7 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { Principal } from '../../auth/principal.ts';
 import type { PagePosition } from '../../es/search-documents.ts';
-import { canonical } from '../../json/canonical.ts';
+import { canonical } from '../../lib/json/canonical.ts';
 import type { SharedLimit } from '../../limits/shared-limit.ts';
 import type { Caller } from '../../store/commit.ts';
 import { tooMany, tooManyInTotal } from '../too-many.ts';

@@ -4,6 +4,7 @@ import { refreshHistory } from '../../es/history-index.ts';
 import { readHighestRevision } from '../../es/history-links.ts';
 import { failpoint } from '../../lib/failpoint.ts';
 import { toShellWord } from '../../lib/shell-word.ts';
+import { program } from '../../lib/terminal/program.ts';
 import { withLease } from '../../lib/with-lease.ts';
 import {
   type ChangePage,
@@ -24,7 +25,6 @@ import { mapRedisErrors } from '../../store/errors.ts';
 import { readHead } from '../../store/feed/exports.ts';
 import { readBirth, readStoreId } from '../../store/identity.ts';
 import { takeLease } from '../../store/indexing/changes.ts';
-import { program } from '../../terminal/program.ts';
 import { BackupError, type Manifest, readManifest, writeManifest, writeRecords } from './folder.ts';
 import { adviseNewFolder, type Former, readFormer } from './former.ts';
 import { extendHistory } from './history-files.ts';

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import type { HistoryDocument } from '../../es/history-index.ts';
 import { toShellWord } from '../../lib/shell-word.ts';
+import { program } from '../../lib/terminal/program.ts';
 import type { ChangeRecord, PlanRecord } from '../../store/backup.ts';
-import { program } from '../../terminal/program.ts';
 import { type BackupFile, findDamage, type Manifest, readRecords } from './folder.ts';
 
 export interface Former {

@@ -2,8 +2,9 @@
  * Groups a plan's lost revisions into branches. Whoever made the last write of a branch had seen its earlier ones, so
  * only that write needs to come back. A plan has several branches if Redis has lost data several times.
  */
+
+import { Lineage, type WasSkipped } from '../../client/writes/lineage.ts';
 import type { HistorySummary } from '../../es/history-index.ts';
-import { Lineage, type WasSkipped } from '../../writes/lineage.ts';
 import { findSettled } from './reasons.ts';
 
 export interface Branch {

@@ -2,8 +2,8 @@
 import type { Engines } from '../../engines.ts';
 import { getDocument, type HistoryDocument, type HistorySummary } from '../../es/history-index.ts';
 import { readSummaries } from '../../es/history-links.ts';
-import { canonical } from '../../json/canonical.ts';
 import { inGroups } from '../../lib/groups.ts';
+import { canonical } from '../../lib/json/canonical.ts';
 import { mergePlans } from '../../plan/document/merge.ts';
 import type { Plan } from '../../plan/types.ts';
 import { readRevision } from '../../store/indexing/history.ts';

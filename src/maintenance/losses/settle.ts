@@ -1,6 +1,6 @@
 /** Ends losses: by writing them back, by applying their values over later writes, or by accepting them. */
 import type { Engines } from '../../engines.ts';
-import { canonical } from '../../json/canonical.ts';
+import { canonical } from '../../lib/json/canonical.ts';
 import type { Plan } from '../../plan/types.ts';
 import { encodeFacts } from '../../revision-facts.ts';
 import type { Store } from '../../store/connection.ts';

@@ -1,5 +1,5 @@
-import { isObject, type Json, type JsonObject, member } from '../../json/value.ts';
 import { groupBy } from '../../lib/group-by.ts';
+import { isObject, type Json, type JsonObject, member } from '../../lib/json/value.ts';
 import type { Plan } from '../types.ts';
 import { escapeStep } from './tree.ts';
 

@@ -1,4 +1,4 @@
-import { equal, isObject, type Json, type JsonObject, member, setMember } from '../../json/value.ts';
+import { equal, isObject, type Json, type JsonObject, member, setMember } from '../../lib/json/value.ts';
 import type { Plan } from '../types.ts';
 import { readKey } from './difference.ts';
 import { escapeStep } from './tree.ts';

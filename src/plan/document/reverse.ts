@@ -1,4 +1,4 @@
-import { canonical } from '../../json/canonical.ts';
+import { canonical } from '../../lib/json/canonical.ts';
 import type { Plan } from '../types.ts';
 import { type Conflict, mergePlans } from './merge.ts';
 

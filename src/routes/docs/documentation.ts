@@ -45,7 +45,7 @@ export interface DocumentationOptions {
 
 const contractYaml = new URL('../../../openapi.yaml', import.meta.url);
 const contractJson = new URL('../generated/openapi.json', import.meta.url);
-const explorerHtml = new URL('../../web/index.html', import.meta.url);
+const explorerHtml = new URL('../../../web/index.html', import.meta.url);
 
 /** Files: path, module, media type, and the policy if the file is a page. */
 const files: readonly (readonly [path: string, module: string, mediaType: string, policy?: string])[] = [

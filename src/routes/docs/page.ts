@@ -83,7 +83,7 @@ export const redirectPolicy = `default-src 'none'; script-src 'self'; ${commonPo
 /** The policy of the worker that converts files: it calls the API, and packs workbooks in workers that it creates itself. */
 export const filesPolicy = "default-src 'none'; connect-src 'self'; worker-src blob:; frame-ancestors 'none'";
 
-/** Adds to the page of the explorer how its script signs users in: `src/web/sign-in/provider.ts`. */
+/** Adds to the page of the explorer how its script signs users in: `web/sign-in/provider.ts`. */
 export function toExplorerPage(
   html: string,
   signIn: SignIn | undefined,

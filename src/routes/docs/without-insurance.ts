@@ -1,5 +1,5 @@
 import { costs } from '../../es/lists/costs.ts';
-import { isObject, type Json, type JsonObject } from '../../json/value.ts';
+import { isObject, type Json, type JsonObject } from '../../lib/json/value.ts';
 import type { ContractDocument } from './contract.ts';
 
 /** Returns the store's part of the contract, which Swagger UI shows with `INSURANCE=off`. */

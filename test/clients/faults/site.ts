@@ -1,6 +1,6 @@
 import { expect } from 'bun:test';
 import { resolve } from 'node:path';
-import { canonical } from '../../../src/json/canonical.ts';
+import { canonical } from '../../../src/lib/json/canonical.ts';
 import { makeFolder } from '../../support/at-end.ts';
 import { readEnd } from '../../support/command.ts';
 import { planNumber } from '../../support/plans.ts';

@@ -58,7 +58,7 @@ test('fetch stores and declares the whole market, also if a download breaks off'
 });
 
 test("the page's worker saves every plan of a table", async () => {
-  const worker = new Worker(new URL('../../../src/web/ui/worker/tasks.ts', import.meta.url));
+  const worker = new Worker(new URL('../../../web/ui/worker/tasks.ts', import.meta.url));
   atEnd(() => worker.terminate());
   const ask = (name: string, input = {}) =>
     new Promise((resolve, reject) => {

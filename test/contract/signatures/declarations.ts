@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { root } from '../../../src/terminal/program.ts';
+import { root } from '../../../src/lib/terminal/program.ts';
 
 /** The text of declaration files, by their paths. */
 export type Declarations = Record<string, string>;
@@ -44,9 +44,10 @@ const withoutPrivateNames = (source: string) =>
 /** Returns the declarations of all modules that programs can import from a checkout. */
 export function emitDeclarations(checkout: string): Declarations {
   using folder = openFolder();
-  const paths = list('{cli,compat,local,packages,src,test}/**/*.{ts,tsx,json}', checkout).filter(
-    (path) => !/\.(test|test-d|fixture)\.ts$|^test\/.+\.ts$|\/(dist|node_modules)\//.test(path),
-  );
+  const paths = list(
+    '{cli,compat,insurance,local,packages,src,test,web}/**/*.{ts,tsx,json}',
+    checkout,
+  ).filter((path) => !/\.(test|test-d|fixture)\.ts$|^test\/.+\.ts$|\/(dist|node_modules)\//.test(path));
   for (const path of paths)
     folder.write(path, withoutPrivateNames(readFileSync(join(checkout, path), 'utf8')));
   const modules = paths.filter((path) => /^(?!packages).+\.tsx?$|\/index\.ts$/.test(path));

@@ -5,7 +5,9 @@ import { actions } from './actions.ts';
 
 test('the privileges of every call to Elasticsearch are known', () => {
   const client = openSearch(['http://127.0.0.1:1'], 1);
-  const files = [...new Bun.Glob('{src,cli}/**/*.ts').scanSync()].filter((file) => !file.includes('.test.'));
+  const files = [...new Bun.Glob('{src,insurance,cli}/**/*.ts').scanSync()].filter(
+    (file) => !file.includes('.test.'),
+  );
   const calls = files
     .map((file) => readFileSync(file, 'utf8'))
     .filter((text) => /\bSearch\b|\bEngines\b|openSearch/.test(text))

@@ -32,7 +32,8 @@ if (recorded.some(({ commit }) => hash.startsWith(commit))) {
 
 const commit = hash.slice(0, 8);
 const { storeFormat } = await import(join(folder, 'src/format.ts'));
-const { folderFormat } = await import(join(folder, 'src/insurance/published/format.ts'));
+// The release's own `exports` know where it has this module.
+const { folderFormat } = await import(Bun.resolveSync('planbase/src/insurance/published/format.ts', folder));
 const entry = { commit, format: storeFormat, folderFormat };
 const release = toRelease(entry);
 const root = join(import.meta.dir, '../../..');

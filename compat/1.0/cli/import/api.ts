@@ -1,6 +1,6 @@
 import { type Api, get } from '../../../../cli/import/api.ts';
 import { maxLineBytes } from '../../../../cli/import/sender.ts';
-import { PlanFile } from '../../../../src/files/plan-file.ts';
+import { PlanFile } from '../../../../src/client/files/plan-file.ts';
 import { toReason } from '../../../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../../../src/lib/explained-error.ts';
 

@@ -1,2 +1,2 @@
 export * from '../../../../cli/import/read-plans.ts';
-export { PlanFile } from '../../../../src/files/plan-file.ts';
+export { PlanFile } from '../../../../src/client/files/plan-file.ts';

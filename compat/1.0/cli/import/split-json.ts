@@ -1,1 +1,1 @@
-export { splitJson } from '../../../../src/files/split-json.ts';
+export { splitJson } from '../../../../src/client/files/split-json.ts';

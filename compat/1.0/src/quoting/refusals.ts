@@ -1,2 +1,2 @@
-export * from '../../../../src/insurance/quoting/refusals.ts';
+export * from '../../../../insurance/quoting/refusals.ts';
 export { foreignOrg } from '../../../../src/lib/foreign-org.ts';

@@ -1,4 +1,4 @@
-import type { QuotingContext } from '../../../../src/handlers/insurance/context.ts';
+import type { QuotingContext } from '../../../../insurance/handlers/context.ts';
 
 export * from '../../../../src/handlers/context.ts';
 

@@ -1,4 +1,4 @@
-import { toInsurance } from '../../../../src/handlers/insurance/on.ts';
+import { toInsurance } from '../../../../insurance/handlers/on.ts';
 import type { Context } from './context.ts';
 
 /** A released context has markets in place of the insurance half. */

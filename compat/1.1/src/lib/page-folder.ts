@@ -5,4 +5,4 @@ export { testPageVariable };
 
 /** The folder with the page's scripts and style sheet as of the last release. `readPage` returns the current ones. */
 export const pageFolder =
-  process.env[testPageVariable] || fileURLToPath(new URL('../../../../src/web/generated', import.meta.url));
+  process.env[testPageVariable] || fileURLToPath(new URL('../../../../web/generated', import.meta.url));

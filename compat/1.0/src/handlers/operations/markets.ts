@@ -1,2 +1,2 @@
+export * from '../../../../../insurance/handlers/markets.ts';
 export { chooseOrg } from '../../../../../src/handlers/choose-org.ts';
-export * from '../../../../../src/handlers/insurance/markets.ts';

@@ -1,9 +1,9 @@
 /** Measures how far a plan's premiums and expected costs move for a few standard households. */
-import { noDrugData } from '../../../../../src/insurance/rules/drugs/household-drugs.ts';
-import { HouseholdCosts } from '../../../../../src/insurance/rules/quote/household-costs.ts';
-import { toHousehold } from '../../../../../src/insurance/rules/rating/household.ts';
-import { priceHousehold, type Rates } from '../../../../../src/insurance/rules/rating/premium.ts';
-import type { PlanCard } from '../../../../../src/insurance/rules/rating/rate-card.ts';
+import { noDrugData } from '../../../../../insurance/rules/drugs/household-drugs.ts';
+import { HouseholdCosts } from '../../../../../insurance/rules/quote/household-costs.ts';
+import { toHousehold } from '../../../../../insurance/rules/rating/household.ts';
+import { priceHousehold, type Rates } from '../../../../../insurance/rules/rating/premium.ts';
+import type { PlanCard } from '../../../../../insurance/rules/rating/rate-card.ts';
 import type { QuotePerson } from '../../../../../src/plan/types.ts';
 
 export const family: readonly QuotePerson[] = [{ age: 40 }, { age: 38 }, { age: 8 }];

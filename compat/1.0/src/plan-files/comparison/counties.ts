@@ -1,2 +1,2 @@
-export * from '../../../../../src/insurance/plan-files/comparison/counties.ts';
-export { findCheck } from '../../../../../src/insurance/plan-files/comparison/evidence.ts';
+export * from '../../../../../insurance/plan-files/comparison/counties.ts';
+export { findCheck } from '../../../../../insurance/plan-files/comparison/evidence.ts';

@@ -1,2 +1,2 @@
-export * from '../../../../../src/insurance/plan-files/comparison/market-change.ts';
-export type { PlanMove } from '../../../../../src/insurance/plan-files/comparison/plan-moves.ts';
+export * from '../../../../../insurance/plan-files/comparison/market-change.ts';
+export type { PlanMove } from '../../../../../insurance/plan-files/comparison/plan-moves.ts';

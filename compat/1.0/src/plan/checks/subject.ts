@@ -1,2 +1,2 @@
-export * from '../../../../../src/insurance/rules/checks/subject.ts';
+export * from '../../../../../insurance/rules/checks/subject.ts';
 export { hasPrice } from '../../../../../src/plan/has-price.ts';

@@ -1,3 +1,3 @@
-export type { RatedPlan } from '../../../../../src/insurance/rules/document/match-rates.ts';
-export * from '../../../../../src/insurance/rules/document/merge-rates.ts';
-export { nameRates } from '../../../../../src/insurance/rules/document/rate-periods.ts';
+export type { RatedPlan } from '../../../../../insurance/rules/document/match-rates.ts';
+export * from '../../../../../insurance/rules/document/merge-rates.ts';
+export { nameRates } from '../../../../../insurance/rules/document/rate-periods.ts';

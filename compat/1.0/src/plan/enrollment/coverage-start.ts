@@ -1,6 +1,6 @@
 /** When an individual plan that is chosen now can start, and which deadline matters for that. */
 
-import { addDays, type Day, toNextMonth } from '../../../../../src/insurance/rules/enrollment/days.ts';
+import { addDays, type Day, toNextMonth } from '../../../../../insurance/rules/enrollment/days.ts';
 import { findToday } from '../../../../../src/lib/days.ts';
 import { findEnrollment, findShoppingYear } from './enrollment.ts';
 

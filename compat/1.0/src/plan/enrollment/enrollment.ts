@@ -1,10 +1,10 @@
 /** Whether people can enroll in an individual plan now, and until when. Employers can buy small-group plans all year. */
 
-import type { Day } from '../../../../../src/insurance/rules/enrollment/days.ts';
-import { findPeriod, type Period } from '../../../../../src/insurance/rules/enrollment/periods.ts';
-import { isYearOver } from '../../../../../src/insurance/rules/quote/source.ts';
+import type { Day } from '../../../../../insurance/rules/enrollment/days.ts';
+import { findPeriod, type Period } from '../../../../../insurance/rules/enrollment/periods.ts';
+import { isYearOver } from '../../../../../insurance/rules/quote/source.ts';
 
-export { findShoppingYear } from '../../../../../src/insurance/rules/enrollment/days.ts';
+export { findShoppingYear } from '../../../../../insurance/rules/enrollment/days.ts';
 
 export type Enrollment =
   | ({ readonly status: 'not-begun' } & Period)

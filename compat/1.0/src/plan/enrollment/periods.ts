@@ -1,2 +1,2 @@
-export type { Day } from '../../../../../src/insurance/rules/enrollment/days.ts';
-export * from '../../../../../src/insurance/rules/enrollment/periods.ts';
+export type { Day } from '../../../../../insurance/rules/enrollment/days.ts';
+export * from '../../../../../insurance/rules/enrollment/periods.ts';

@@ -1,11 +1,11 @@
-import type { Day } from '../../../../../src/insurance/rules/enrollment/days.ts';
-import { losesPlan } from '../../../../../src/insurance/rules/renewal/switching.ts';
-import { isSubsidized } from '../../../../../src/insurance/rules/subsidy/applicants.ts';
+import type { Day } from '../../../../../insurance/rules/enrollment/days.ts';
+import { losesPlan } from '../../../../../insurance/rules/renewal/switching.ts';
+import { isSubsidized } from '../../../../../insurance/rules/subsidy/applicants.ts';
 import type { Quote, QuoteRequest } from '../../../../../src/plan/types.ts';
 import { findCoverageStart } from '../enrollment/coverage-start.ts';
 import { findEnrollment } from '../enrollment/enrollment.ts';
 
-export * from '../../../../../src/insurance/rules/renewal/switching.ts';
+export * from '../../../../../insurance/rules/renewal/switching.ts';
 
 export type Switching =
   /**

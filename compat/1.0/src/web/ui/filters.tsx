@@ -1,2 +1,2 @@
-export { SortBy } from '../../../../../src/web/analyst/position/sort-by.tsx';
-export * from '../../../../../src/web/ui/filters.tsx';
+export { SortBy } from '../../../../../web/analyst/position/sort-by.tsx';
+export * from '../../../../../web/ui/filters.tsx';

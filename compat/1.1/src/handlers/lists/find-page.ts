@@ -1,9 +1,9 @@
+import type { Person } from '../../../../../insurance/rules/rating/household.ts';
 import * as today from '../../../../../src/handlers/lists/find-page.ts';
 import type {
   ListRequest,
   Shopper as TodaysShopper,
 } from '../../../../../src/handlers/lists/list-request.ts';
-import type { Person } from '../../../../../src/insurance/rules/rating/household.ts';
 import type { Context } from '../context.ts';
 import { insure } from '../insure.ts';
 

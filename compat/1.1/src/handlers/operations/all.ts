@@ -1,10 +1,10 @@
-import { createGroupQuote } from '../../../../../src/handlers/insurance/create-group-quote.ts';
-import { createQuote } from '../../../../../src/handlers/insurance/create-quote.ts';
-import * as drugs from '../../../../../src/handlers/insurance/drugs.ts';
-import { findPlaces } from '../../../../../src/handlers/insurance/find-places.ts';
-import { getFindings } from '../../../../../src/handlers/insurance/get-findings.ts';
-import { listPositions } from '../../../../../src/handlers/insurance/list-positions.ts';
-import * as markets from '../../../../../src/handlers/insurance/markets.ts';
+import { createGroupQuote } from '../../../../../insurance/handlers/create-group-quote.ts';
+import { createQuote } from '../../../../../insurance/handlers/create-quote.ts';
+import * as drugs from '../../../../../insurance/handlers/drugs.ts';
+import { findPlaces } from '../../../../../insurance/handlers/find-places.ts';
+import { getFindings } from '../../../../../insurance/handlers/get-findings.ts';
+import { listPositions } from '../../../../../insurance/handlers/list-positions.ts';
+import * as markets from '../../../../../insurance/handlers/markets.ts';
 import * as today from '../../../../../src/handlers/operations/all.ts';
 import type { AllHandlers } from '../../../../../src/routes/generated/handlers.ts';
 import type { Context } from '../context.ts';

@@ -1,6 +1,6 @@
-import { patchRates } from '../../../../../src/handlers/insurance/writes/patch-rates.ts';
+import { patchRates } from '../../../../../insurance/handlers/writes/patch-rates.ts';
 import * as today from '../../../../../src/handlers/patch/partial-plan.ts';
-import type { JsonObject } from '../../../../../src/json/value.ts';
+import type { JsonObject } from '../../../../../src/lib/json/value.ts';
 
 export * from '../../../../../src/handlers/patch/partial-plan.ts';
 

@@ -1,2 +1,2 @@
-export * from '../../../../../src/handlers/insurance/writes/patch-rates.ts';
+export * from '../../../../../insurance/handlers/writes/patch-rates.ts';
 export { UnclearRates } from '../../../../../src/handlers/patch/partial-plan.ts';

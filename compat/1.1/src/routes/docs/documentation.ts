@@ -1,4 +1,4 @@
-import { insuranceOff } from '../../../../../src/handlers/insurance/off.ts';
+import { insuranceOff } from '../../../../../insurance/handlers/off.ts';
 import * as today from '../../../../../src/routes/docs/documentation.ts';
 
 export * from '../../../../../src/routes/docs/documentation.ts';

@@ -1,5 +1,5 @@
 import { ExplainedError } from '../../../../../src/lib/explained-error.ts';
-import type { Claims } from '../../../../../src/web/claims.ts';
+import type { Claims } from '../../../../../web/claims.ts';
 
 /** Returns the organization that will own new plans: the token's or, if it names none, that of a plan that the user sees. */
 export async function findOrg(

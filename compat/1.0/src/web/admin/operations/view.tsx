@@ -1,1 +1,1 @@
-export { PipelineView as OperationsView } from '../../../../../../src/web/admin/pipeline/view.tsx';
+export { PipelineView as OperationsView } from '../../../../../../web/admin/pipeline/view.tsx';

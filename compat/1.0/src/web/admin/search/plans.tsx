@@ -1,1 +1,1 @@
-export { toPlan } from '../../../../../../src/web/admin/console/open-plan.ts';
+export { toPlan } from '../../../../../../web/admin/console/open-plan.ts';

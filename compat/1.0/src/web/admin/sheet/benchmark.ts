@@ -1,5 +1,5 @@
 /** Whether new rates move a benchmark premium, and with it the tax credit of everyone in those counties. */
-import { takeShare, toCents } from '../../../../../../src/insurance/rules/money.ts';
+import { takeShare, toCents } from '../../../../../../insurance/rules/money.ts';
 import type { MarketDeclaration, MarketPositions, Plan } from '../../../../../../src/plan/types.ts';
 import { findRate } from './rate-fields.ts';
 

@@ -1,3 +1,3 @@
-export { findConflicts, settle } from '../../../../../../src/web/admin/sheet/conflicts.ts';
-export * from '../../../../../../src/web/admin/sheet/edits.ts';
-export { addService, type NewService } from '../../../../../../src/web/admin/sheet/new-service.ts';
+export { findConflicts, settle } from '../../../../../../web/admin/sheet/conflicts.ts';
+export * from '../../../../../../web/admin/sheet/edits.ts';
+export { addService, type NewService } from '../../../../../../web/admin/sheet/new-service.ts';

@@ -3,5 +3,5 @@ export {
   describeScaling,
   findBaseRate,
   findRate,
-} from '../../../../../../src/insurance/rules/document/area-rates.ts';
-export * from '../../../../../../src/web/admin/sheet/rate-fields.ts';
+} from '../../../../../../insurance/rules/document/area-rates.ts';
+export * from '../../../../../../web/admin/sheet/rate-fields.ts';

@@ -1,2 +1,2 @@
-export { join, type Sentence } from '../../../../../../src/insurance/rules/sentences.ts';
-export * from '../../../../../../src/web/broker/book/letter.ts';
+export { join, type Sentence } from '../../../../../../insurance/rules/sentences.ts';
+export * from '../../../../../../web/broker/book/letter.ts';

@@ -1,2 +1,2 @@
-export { listContradictions } from '../../../../../../src/insurance/people-files/book/groups.ts';
-export * from '../../../../../../src/web/broker/book/work.ts';
+export { listContradictions } from '../../../../../../insurance/people-files/book/groups.ts';
+export * from '../../../../../../web/broker/book/work.ts';

@@ -1,2 +1,2 @@
-export { toYear } from '../../../../../../src/insurance/rules/enrollment/days.ts';
-export * from '../../../../../../src/web/shop/finder/start-date.ts';
+export { toYear } from '../../../../../../insurance/rules/enrollment/days.ts';
+export * from '../../../../../../web/shop/finder/start-date.ts';

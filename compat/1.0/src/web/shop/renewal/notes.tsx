@@ -1,2 +1,2 @@
-export { Warnings } from '../../../../../../src/web/shop/plan/warnings.tsx';
-export * from '../../../../../../src/web/shop/renewal/notes.tsx';
+export { Warnings } from '../../../../../../web/shop/plan/warnings.tsx';
+export * from '../../../../../../web/shop/renewal/notes.tsx';

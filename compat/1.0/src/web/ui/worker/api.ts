@@ -1,2 +1,2 @@
 export { toRevision } from '../../../../../../src/lib/entity-tag.ts';
-export * from '../../../../../../src/web/ui/worker/api.ts';
+export * from '../../../../../../web/ui/worker/api.ts';

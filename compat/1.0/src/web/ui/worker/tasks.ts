@@ -1,3 +1,3 @@
-export type { Checked } from '../../../../../../src/web/ui/worker/check.ts';
-export type { Downloaded } from '../../../../../../src/web/ui/worker/download.ts';
-export * from '../../../../../../src/web/ui/worker/tasks.ts';
+export type { Checked } from '../../../../../../web/ui/worker/check.ts';
+export type { Downloaded } from '../../../../../../web/ui/worker/download.ts';
+export * from '../../../../../../web/ui/worker/tasks.ts';

@@ -1,2 +1,2 @@
-export * from '../../../../../../src/change-sets/describe.ts';
-export { listCaveats } from '../../../../../../src/insurance/plan-files/change-sets/undo.ts';
+export { listCaveats } from '../../../../../../insurance/plan-files/change-sets/undo.ts';
+export * from '../../../../../../src/client/change-sets/describe.ts';

@@ -1,6 +1,6 @@
 /** The order in which 1.1.0 undid writes. */
 
-import type { Written } from '../../../../../../src/change-sets/history.ts';
+import type { Written } from '../../../../../../src/client/change-sets/history.ts';
 import { withoutVariant } from '../../../../../../src/plan/id.ts';
 
 /** Writes that are undone together or not at all: one of each variant of a plan. */

@@ -1,8 +1,8 @@
-import * as today from '../../../../../../src/insurance/plan-files/review/review-plan.ts';
-import type { StatedPlan } from '../../../../../../src/insurance/plan-files/stated-plan.ts';
-import { settlePlan } from '../../../../../../src/insurance/plan-files/whole-plan.ts';
+import * as today from '../../../../../../insurance/plan-files/review/review-plan.ts';
+import type { StatedPlan } from '../../../../../../insurance/plan-files/stated-plan.ts';
+import { settlePlan } from '../../../../../../insurance/plan-files/whole-plan.ts';
 
-export * from '../../../../../../src/insurance/plan-files/review/review-plan.ts';
+export * from '../../../../../../insurance/plan-files/review/review-plan.ts';
 
 export interface Decided extends today.Decided {
   readonly stated: StatedPlan | undefined;

@@ -1,6 +1,6 @@
-import type { Declaration } from '../../../../../../src/insurance/plan-files/declarations.ts';
-import { compareMarkets as compare } from '../../../../../../src/insurance/plan-files/declare.ts';
-import { type FilesApi, SinglePlans } from '../../../../../../src/web/ui/worker/api.ts';
+import type { Declaration } from '../../../../../../insurance/plan-files/declarations.ts';
+import { compareMarkets as compare } from '../../../../../../insurance/plan-files/declare.ts';
+import { type FilesApi, SinglePlans } from '../../../../../../web/ui/worker/api.ts';
 
 export const compareMarkets = (
   api: FilesApi,

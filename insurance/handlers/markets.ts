@@ -1,0 +1,33 @@
+import { chooseOrg } from '../../src/handlers/choose-org.ts';
+import { revisionForm } from '../../src/handlers/revision-names.ts';
+import { problem } from '../../src/routes/answer.ts';
+import type { Handlers } from '../../src/routes/generated/handlers.ts';
+import { readDeclaration, readMarketState, writeDeclaration } from '../../src/store/markets.ts';
+import type { DataContext } from './context.ts';
+
+/** `GET` and `HEAD /v1/markets/{state}/{planYear}` */
+export const getMarket: Handlers<DataContext>['getMarket'] = async (
+  { params, query, headers, principal },
+  context,
+) => {
+  const org = chooseOrg(context, principal, query.org);
+  const { optionalPlans, ...parts } = await readDeclaration(context.store, { ...params, org });
+  // Clients generated from an earlier contract may reject a property that they do not know.
+  const body = { ...parts, ...(query.hasOptionalPlans && optionalPlans && { optionalPlans }) };
+  if (Object.keys(body).length === 0)
+    return problem('not-found', { detail: 'Nothing is declared for this state and plan year.' });
+  const { declarations } = await readMarketState(context.store, org);
+  // Many clients send back the last token that they received. With an older one, they would miss their own writes.
+  const sent = headers['change-token'] ?? '';
+  const token = revisionForm.test(sent) && Number(sent) > Number(declarations) ? sent : `${declarations}`;
+  return { status: 200, headers: { 'change-token': token }, body };
+};
+
+/** `PATCH /v1/markets/{state}/{planYear}` */
+export const declareMarket: Handlers<DataContext>['declareMarket'] = async (request, context) => {
+  const { params, query, principal, body } = request;
+  const org = chooseOrg(context, principal, query.org);
+  const token = await writeDeclaration(context.store, { ...params, org }, body);
+  context.markets?.noteDeclaration(org, token);
+  return { status: 204, headers: { 'change-token': token } };
+};

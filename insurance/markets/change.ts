@@ -1,0 +1,46 @@
+import type { Premium } from '../../src/plan/types.ts';
+import { listCounties } from '../rules/document/stated-rates.ts';
+import type { Rates } from '../rules/rating/premium.ts';
+import { type Sale, toSale } from './sale.ts';
+import type { PlanVersion } from './shared-cards.ts';
+
+/** A plan that the tail has delivered. */
+export class Change {
+  readonly id: string;
+  /** Undefined if the plan is deleted. */
+  readonly version: PlanVersion | undefined;
+  /** Undefined if the plan is sold nowhere. */
+  readonly sale: Sale | undefined;
+  /** Its counties, the first two digits of each, and the postal code of its state. */
+  readonly places: ReadonlySet<string>;
+  /** For each county, the positions of its rates. */
+  readonly #positions: ReadonlyMap<string, readonly number[]>;
+
+  constructor(id: string, version: PlanVersion | undefined) {
+    this.id = id;
+    this.version = version;
+    this.#positions = findPositions(version?.plan.premiums);
+    this.sale = toSale(version?.plan, [...this.#positions.keys()].sort());
+    const places = new Set<string>();
+    for (const county of this.#positions.keys()) places.add(county).add(county.slice(0, 2));
+    if (version?.plan.state !== undefined) places.add(version.plan.state);
+    this.places = places;
+  }
+
+  /** Like `listRatesIn` for the rates of this plan, but one pass over them serves all counties. */
+  pickRatesIn(rates: readonly Rates[], county: string): Rates[] {
+    return this.#positions.get(county)?.flatMap((at) => rates[at] ?? []) ?? [];
+  }
+}
+
+function findPositions(premiums: readonly Premium[] = []): Map<string, number[]> {
+  const positions = new Map<string, number[]>();
+  for (const [at, each] of premiums.entries()) {
+    for (const county of listCounties(each)) {
+      const known = positions.get(county);
+      if (known === undefined) positions.set(county, [at]);
+      else if (known[known.length - 1] !== at) known.push(at);
+    }
+  }
+  return positions;
+}

@@ -1,0 +1,174 @@
+import { isOtherVariant } from '../../src/es/lists/other-variants.ts';
+import type { Plan } from '../../src/plan/types.ts';
+import type { Rates } from '../rules/rating/premium.ts';
+import { type BenefitTerms, type PlanCard, type RateCard, toPlanCard } from '../rules/rating/rate-card.ts';
+import { type Part, SharedParts } from './shared-parts.ts';
+
+/** A plan as Redis or the tail has delivered it. */
+export interface PlanVersion {
+  readonly plan: Plan;
+  readonly revision: number;
+}
+
+export interface StoredCard extends PlanCard {
+  readonly revision: number;
+  /** Unlike `issuer`, only what the plan itself says. */
+  readonly statedIssuer: string | undefined;
+  /** Unlike `kind.market`, in the plan's own words. */
+  readonly statedMarket: string | undefined;
+  /** Whether a list with `variant=standard` leaves it out. */
+  readonly isOtherVariant: boolean;
+  /** An estimate of the memory that the card has added, with the parts that it was the first to have. */
+  readonly bytes: number;
+}
+
+export interface StoredRateCard extends RateCard {
+  readonly plan: StoredCard;
+}
+
+interface Shared {
+  readonly card: StoredCard;
+  readonly parts: readonly Part[];
+  /** Each of the card's rates in a list of its own. */
+  readonly singles: readonly (readonly Rates[])[];
+  /** For each of the card's rates: the rate card of the counties that have only those. */
+  readonly rateCards: (StoredRateCard | undefined)[];
+  /** Without the parts. */
+  readonly bytes: number;
+  users: number;
+}
+
+/** Includes what quotes remember of a plan, such as the two lists of its expected costs. */
+const cardBytes = 1_320;
+const rateCardBytes = 40;
+
+/** Plan cards in little memory. A plan has one card, however many counties use it, and cards share their equal parts. */
+export class SharedCards {
+  readonly #cards = new Map<string, Shared>();
+  readonly #parts = new SharedParts();
+  #cardBytes = 0;
+
+  get bytes(): number {
+    return this.#cardBytes + this.#parts.bytes;
+  }
+
+  get(id: string): StoredCard | undefined {
+    return this.#cards.get(id)?.card;
+  }
+
+  /**
+   * Adds a user to the card of this version, which replaces that of any other. A change finds its counties by that card, so
+   * only the tail may replace one: a load calls this only for plans that have none.
+   */
+  use({ plan, revision }: PlanVersion): StoredCard {
+    const before = this.#cards.get(plan.objectId);
+    if (before?.card.revision === revision) return this.useAgain(before.card);
+    const shared = this.#create(plan, revision);
+    shared.users += before?.users ?? 0;
+    if (before !== undefined) this.#discard(before);
+    this.#cards.set(plan.objectId, shared);
+    this.#cardBytes += shared.bytes;
+    return shared.card;
+  }
+
+  /** Adds a user to a card that `get` has just returned. */
+  useAgain(card: StoredCard): StoredCard {
+    const shared = this.#cards.get(card.objectId);
+    if (shared !== undefined) shared.users += 1;
+    return card;
+  }
+
+  release(id: string): void {
+    const shared = this.#cards.get(id);
+    if (shared === undefined) return;
+    shared.users -= 1;
+    if (shared.users > 0) return;
+    this.#cards.delete(id);
+    this.#discard(shared);
+  }
+
+  /** Returns a rate card of a card that is in use. Counties with one entry of rates get the same as others in their area. */
+  toRateCard(plan: StoredCard, rates: readonly Rates[]): StoredRateCard {
+    const [only] = rates;
+    const shared = this.#cards.get(plan.objectId);
+    if (only === undefined || rates.length > 1 || shared === undefined) return { plan, rates };
+    const at = plan.rates.indexOf(only);
+    shared.rateCards[at] ??= { plan, rates: shared.singles[at] ?? rates };
+    return shared.rateCards[at];
+  }
+
+  #create(plan: Plan, revision: number): Shared {
+    const card = toPlanCard(plan);
+    const parts: Part[] = [];
+    const partBytes = this.#parts.bytes;
+    const share = <Value>(text: string, value: Value, measure: (value: Value) => number): Value => {
+      const part = this.#parts.use(text, value, measure);
+      if (parts.includes(part)) this.#parts.release(part);
+      else parts.push(part);
+      return part.value;
+    };
+    const { rates, singles } = share(
+      JSON.stringify(card.rates.map(toPlainRates)),
+      { rates: card.rates, singles: card.rates.map((each) => [each]) },
+      () => measureRates(card.rates),
+    );
+    // Nobody else has the new card yet.
+    const benefits = card.benefits as Record<string, BenefitTerms>;
+    const codes = Object.keys(benefits);
+    // JavaScriptCore keeps the names once for all objects that have the same.
+    share(`codes ${codes}`, undefined, () => 160 * codes.length);
+    for (const code in benefits)
+      benefits[code] = share(JSON.stringify(benefits[code]), benefits[code] as BenefitTerms, measureTerms);
+    const shareName = (name: string | undefined) =>
+      name && share(`name ${name}`, name, () => 2 * name.length);
+    const issuer = shareName(card.issuer);
+    const statedMarket = shareName(plan.market);
+    const texts = JSON.stringify([plan.objectId, plan.planName, plan.documents]);
+    const bytes =
+      cardBytes + texts.length + 8 * parts.length + measureBenefits(codes) + rateCardBytes * rates.length;
+    const addedBytes = bytes + this.#parts.bytes - partBytes;
+    const stored = {
+      ...card,
+      rates,
+      issuer,
+      revision,
+      statedIssuer: plan.issuer && issuer,
+      statedMarket,
+      isOtherVariant: isOtherVariant(plan),
+      bytes: addedBytes,
+    };
+    return { card: stored, parts, singles, rateCards: new Array(rates.length), bytes, users: 1 };
+  }
+
+  #discard({ parts, bytes }: Shared): void {
+    for (const part of parts) this.#parts.release(part);
+    this.#cardBytes -= bytes;
+  }
+}
+
+/** An object with more than 128 properties has its own table of names. */
+const measureBenefits = ({ length }: readonly string[]): number => length * (length > 128 ? 70 : 10);
+
+/** `JSON.stringify` would write typed arrays as objects, and slowly. */
+const toPlainRates = (rates: Rates) => ({
+  ...rates,
+  byAge: rates.byAge && Bun.SHA256.hash(rates.byAge, 'base64'),
+  tobaccoByAge: rates.tobaccoByAge && Bun.SHA256.hash(rates.tobaccoByAge, 'base64'),
+});
+
+/** Includes the tariff that quotes derive from them. */
+const measureTerms = (terms: BenefitTerms): number => 450 + JSON.stringify(terms).length;
+
+function measureRates(rates: readonly Rates[]): number {
+  let bytes = 0;
+  for (const { counties, zipCodes = {}, byAge, tobaccoByAge, byTier } of rates) {
+    const places = Object.values(zipCodes).reduce((sum, codes) => sum + 4 + codes.length, counties.length);
+    const tables = [byAge, tobaccoByAge, byTier].filter((table) => table !== undefined).length;
+    bytes += 220 + 24 * places + 300 * tables;
+  }
+  return bytes;
+}
+
+/** An estimate of the memory that a county needs for a rate card, besides what `SharedCards` counts. */
+export const measureRateCard = ({ rates }: RateCard): number =>
+  rates.length === 1 ? 10 : rateCardBytes + 64 + 8 * rates.length;

@@ -1,0 +1,24 @@
+import { type MarketName, readDeclaration } from '../../src/store/markets.ts';
+import { type Crosswalk, toCrosswalk } from '../rules/renewal/crosswalk.ts';
+import type { Entry, Source } from './entry.ts';
+
+/** The successors of the year before's plans in one state. It is apart from the declaration, which every quote loads. */
+export class StateCrosswalk implements Entry {
+  readonly #name: MarketName;
+  rows: Crosswalk = new Map();
+  bytes = 0;
+  readonly places = [];
+
+  constructor(name: MarketName) {
+    this.#name = name;
+  }
+
+  async load(source: Source): Promise<void> {
+    const declared = await readDeclaration(source.store, this.#name, ['crosswalk']);
+    this.rows = toCrosswalk(declared.crosswalk);
+    this.bytes = this.rows.size === 0 ? 0 : 4 * JSON.stringify(declared).length;
+  }
+
+  /** No change of a plan affects it. */
+  apply(): void {}
+}

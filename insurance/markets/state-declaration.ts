@@ -1,0 +1,72 @@
+import { type MarketName, readDeclaration } from '../../src/store/markets.ts';
+import {
+  checkAgainst,
+  type DeclaredPlans,
+  listStatewidePlans,
+  type ToMarket,
+} from '../rules/rating/declaration.ts';
+import { confirmSource } from '../rules/rating/fingerprint.ts';
+import type { PlanCard } from '../rules/rating/rate-card.ts';
+import type { Change } from './change.ts';
+import type { Entry, Source } from './entry.ts';
+import { readPlans } from './find-plans.ts';
+import { isSoldIn, Sales, toSale } from './sale.ts';
+import type { StoredCard } from './shared-cards.ts';
+
+/** What an organization has declared about one state and year. */
+export class StateDeclaration implements Entry {
+  readonly #name: MarketName;
+  readonly #number: number;
+  #declared: DeclaredPlans = {};
+  #declaredBytes = 0;
+  /** The plans that are declared without counties. */
+  readonly plans = new Sales();
+  readonly places = [];
+  #toMarket: ToMarket | undefined;
+
+  /** @param number that of the organization's last declaration, which this one is not newer than; 0 after a restore */
+  constructor(name: MarketName, number: number) {
+    this.#number = number;
+    this.#name = name;
+  }
+
+  get bytes(): number {
+    return this.#declaredBytes + this.plans.bytes;
+  }
+
+  get toMarket(): ToMarket {
+    const { planYear } = this.#name;
+    const isSoldElsewhere = (id: string, county: string) => {
+      const sale = this.plans.get(id);
+      return sale?.planYear === planYear && !isSoldIn(sale, county);
+    };
+    // The cards are those of `CountyCards`.
+    const isNewer = (plan: PlanCard) => this.#number > 0 && (plan as StoredCard).revision > this.#number;
+    this.#toMarket ??= checkAgainst(this.#declared, planYear, isSoldElsewhere, (declared, county, cards) =>
+      confirmSource(declared, county, cards, isNewer),
+    );
+    return this.#toMarket;
+  }
+
+  async load(source: Source): Promise<void> {
+    const declared = await readDeclaration(source.store, this.#name, [
+      'benchmarkPlans',
+      'optionalPlans',
+      'sources',
+    ]);
+    this.#declared = declared;
+    this.#declaredBytes = Object.keys(declared).length === 0 ? 0 : 4 * JSON.stringify(declared).length;
+
+    const statewide = listStatewidePlans(declared.benchmarkPlans ?? []);
+    for (const id of statewide) this.plans.set(id, undefined);
+    // The changes so far were ignored, because it was not known yet which plans matter.
+    source.changed.clear();
+    await readPlans(source, [...statewide], (id, version) => this.plans.set(id, toSale(version?.plan)));
+  }
+
+  apply({ id, sale }: Change): void {
+    if (!this.plans.has(id)) return;
+    this.plans.set(id, sale);
+    this.#toMarket = undefined;
+  }
+}

@@ -1,0 +1,26 @@
+import { readZipCodeLists } from '../../src/store/markets.ts';
+import { maxZipCodeYears } from '../places/locate.ts';
+import type { Entry, Source } from './entry.ts';
+
+/** The counties of a state's ZIP codes. They are declared with a plan year, but needed before a quote's year is known. */
+export class StateZipCodes implements Entry {
+  readonly #org: string;
+  readonly #state: string;
+  counties: ReadonlyMap<string, readonly string[]> = new Map();
+  bytes = 0;
+  readonly places = [];
+
+  constructor(org: string, state: string) {
+    this.#org = org;
+    this.#state = state;
+  }
+
+  async load({ store }: Source): Promise<void> {
+    const lists = await readZipCodeLists(store, this.#org, this.#state, maxZipCodeYears);
+    this.counties = new Map(lists.flat().map(({ zipCode, counties }) => [zipCode, counties]));
+    this.bytes = [...this.counties.values()].reduce((sum, { length }) => sum + 120 + 32 * length, 0);
+  }
+
+  /** No change of a plan affects it. */
+  apply(): void {}
+}

@@ -1,0 +1,80 @@
+/** Finds the version of a plan that the files are based on, so that an import applies only the files' own changes. */
+import type { Plan } from '../../src/plan/types.ts';
+import type { Note, Rules } from './decision.ts';
+import { readImportedPlan } from './imported-plan.ts';
+import { isCreation, type NewestPlan, type Revisions } from './revisions.ts';
+import type { StatedPlan } from './stated-plan.ts';
+
+export interface Base {
+  readonly plan: Plan;
+  /** The note for a value that is kept because it was edited after this version. */
+  readonly since: Note;
+  /** Whether it is known to have nobody's edits. */
+  readonly isClean?: true;
+  /** The version that the file is a copy of, if the file may revert the edits since then. */
+  readonly exported?: Plan;
+}
+
+/** Returns a note instead if the plan must stay as it is. */
+export function findBase(
+  stated: StatedPlan,
+  newest: NewestPlan,
+  revisions: Revisions,
+  rules: Rules,
+): Promise<Base | Note> {
+  return stated.isPublished
+    ? findImportedBase(newest, revisions, rules)
+    : findExportedBase(stated, newest, revisions, rules);
+}
+
+const historyUnavailable: Note = { text: 'its history is not available yet. Try again later' };
+
+const toChangedBy = (editor = 'someone else'): Note => ({
+  text: `${editor} has changed it`,
+  remedy: 'overwrite',
+});
+
+/** Returns the plan as the last import of CMS files left it. */
+async function findImportedBase(
+  newest: NewestPlan,
+  revisions: Revisions,
+  rules: Rules,
+): Promise<Base | Note> {
+  const since: Note = { text: 'it was edited', remedy: 'overwrite' };
+  if (rules.overwrites) return { plan: newest.plan, since };
+  const imported = await readImportedPlan(newest, revisions, rules.subject);
+  if (imported === undefined) return historyUnavailable;
+  const { plan, editor, gap } = imported;
+  if (gap !== undefined) return { text: gap, remedy: 'overwrite' };
+  return plan === undefined ? toChangedBy(editor) : { plan, since, isClean: true };
+}
+
+/**
+ * Returns the revision that a file was exported from. People edit and import the same file repeatedly, and scripts restore
+ * old ones, so if nobody else has changed the plan since, this is the newest revision, unless the rules keep edits.
+ */
+async function findExportedBase(
+  { objectId, revision, whole }: StatedPlan,
+  newest: NewestPlan,
+  revisions: Revisions,
+  { subject, overwrites, keepsEdits }: Rules,
+): Promise<Base | Note> {
+  const since = { text: 'it was changed after the export' };
+  const current = { plan: newest.plan, since };
+  if (revision === newest.revision) return current;
+  const editor = overwrites ? subject : await revisions.findEditor(newest);
+  if (editor === undefined && !overwrites && revisions.isHistoryBehind) return historyUnavailable;
+  if (editor !== subject) return toChangedBy(editor);
+  // Exported tables have revisions, but exported JSON may lack them.
+  if (revision === undefined)
+    return keepsEdits && whole !== undefined && !isCreation(newest)
+      ? { text: 'it has been edited, and a file without revisions may lack those edits', isRevertible: true }
+      : current;
+  const exported = await revisions.readPlan(objectId, revision);
+  if (exported === undefined)
+    return { text: `it never had revision r${revision}. Export it again, or clear that column` };
+  const isOwn =
+    subject !== undefined && (await revisions.hasOnlyEditsBy(subject, objectId, revision, newest.revision));
+  if (!isOwn) return { plan: exported, since };
+  return keepsEdits ? { plan: exported, since: { ...since, isRevertible: true } } : { ...current, exported };
+}

@@ -1,0 +1,75 @@
+/** Says what changes do to tax credits, before they are written. */
+
+import { read, readEach, type Send, type Written } from '../../../src/client/change-sets/history.ts';
+import { listEdits, readTrails } from '../../../src/client/change-sets/trails.ts';
+import { readWayBack } from '../../../src/client/change-sets/way-back.ts';
+import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import { findVariantInId } from '../../../src/plan/id.ts';
+import type { Plan } from '../../../src/plan/types.ts';
+import {
+  type CreditEffect,
+  findCreditEffect,
+  listAffectedMarkets,
+} from '../../rules/checks/credit-effect.ts';
+import { listSides, type PlanChange } from '../../rules/checks/plan-change.ts';
+import { type MarketDeclaration, type MarketName, toMarketPath } from '../declarations.ts';
+import { readMarkets } from '../read-markets.ts';
+import { toPlanPath } from '../revisions.ts';
+import { listUndeclared, type UndoResult } from './undo.ts';
+
+/** Each takes several requests, and stays in memory. */
+export const maxComparedPlans = 300;
+
+export const tooManyPlans: CreditEffect = {
+  mayChange: true,
+  lines: [`Tax credits may change. The effect is not calculated for more than ${maxComparedPlans} plans.`],
+};
+
+const mayStop: CreditEffect = {
+  mayChange: true,
+  lines: [
+    "Tax credits may change. The year was not declared complete before the import, so quotes have no credit without the import's plans.",
+  ],
+};
+
+export async function readCreditEffect(send: Send, changes: readonly PlanChange[]): Promise<CreditEffect> {
+  const reader = {
+    readDeclaration: (market: MarketName) =>
+      read<MarketDeclaration>(send, `${toMarketPath(market)}&hasOptionalPlans=true`),
+    readPlans: async (objectIds: readonly string[]) =>
+      (await readEach(objectIds, (id) => read<Plan>(send, toPlanPath(id)))).flatMap((plan) => plan ?? []),
+  };
+  try {
+    return findCreditEffect(changes, await readMarkets(reader, listAffectedMarkets(changes)));
+  } catch (error) {
+    if (!(error instanceof ExplainedError)) throw error;
+    return { mayChange: true, lines: [`The effect on tax credits is unknown. ${error.message}`] };
+  }
+}
+
+/**
+ * @param writes newest first
+ * @param checked their dry run
+ */
+export async function readUndoEffect(
+  send: Send,
+  writes: readonly Written[],
+  checked: UndoResult,
+): Promise<CreditEffect> {
+  const kept = new Set(checked.conflicts.flatMap(({ objectIds }) => objectIds));
+  // Only the variant on the exchange can be a benchmark.
+  const mayCount = ({ objectId }: Written) =>
+    !kept.has(objectId) && (findVariantInId(objectId) ?? '01') === '01';
+  const edits = listEdits(writes).filter(mayCount);
+  const undeclared = listUndeclared(writes);
+  if (edits.some(({ objectId }) => undeclared.has(objectId))) return mayStop;
+  if (new Set(edits.map(({ objectId }) => objectId)).size > maxComparedPlans) return tooManyPlans;
+  const changes = await readEach(await readTrails(send, edits), async (trail) => {
+    const { stored, stops } = await readWayBack(send, trail);
+    return { before: stored.plan, after: (stops.at(-1) ?? stored).plan };
+  });
+  // Plans without rates have nothing to do with tax credits.
+  if (!changes.flatMap(listSides).some(({ premiums }) => premiums?.length))
+    return { mayChange: false, lines: [] };
+  return await readCreditEffect(send, changes);
+}

@@ -1,0 +1,34 @@
+import type { Premium } from '../../../src/plan/types.ts';
+import { mergeRates } from '../../rules/document/merge-rates.ts';
+import { nameRates } from '../../rules/document/rate-periods.ts';
+import { areSameRates, toStatedRates } from '../../rules/document/stated-rates.ts';
+import type { Place } from '../../sheets/row.ts';
+import { type ChangeRates, toFaultCell } from '../stated-plan.ts';
+
+/** Returns the function that applies a plan's CMS rates, each of which is complete for its rating area and period. */
+export function stateRates(premiums: Premium[], id: string, place: Place): ChangeRates {
+  const change: ChangeRates = ({ premiums: stored, ...plan }, rules) => {
+    if (premiums.length === 0)
+      return { premiums: rules.isWhole ? [] : (stored ?? []), missing: [], cells: [] };
+    if (stored !== undefined && rules.isWhole) {
+      // Complete CMS files outrank stored rates, so even a large change is not checked against them.
+      const alone = change(plan, rules);
+      return areSameRates(alone.premiums, stored) ? { ...alone, premiums: stored } : alone;
+    }
+    // Most plans of a large import are new and have one period, which leaves nothing to merge.
+    const hasPeriods = new Set(premiums.map(({ ratingArea }) => ratingArea)).size < premiums.length;
+    if (stored === undefined && !hasPeriods) return { premiums, missing: [], cells: [] };
+    const { faults, ...merged } = mergeRates(
+      { ...plan, premiums: stored ?? [] },
+      premiums.map(toStatedRates),
+      rules,
+    );
+    // An implausible jump affects every age, so only the first is reported for each rating area.
+    const firsts = faults.filter(({ rates }, at) => rates !== faults[at - 1]?.rates);
+    const cells = firsts.map(({ rates, ...fault }) =>
+      toFaultCell(place, id, { ...fault, column: `${nameRates(rates)}, ${fault.column}` }),
+    );
+    return { ...merged, cells };
+  };
+  return change;
+}

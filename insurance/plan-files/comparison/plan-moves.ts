@@ -1,0 +1,107 @@
+/** Collects the largest moves of each plan variant that stays in a market. */
+import { groupBy } from '../../../src/lib/group-by.ts';
+import { countsTowardBenchmark } from '../../../src/plan/kind.ts';
+import type { Plan } from '../../../src/plan/types.ts';
+import { type PlanCard, toPlanCard } from '../../rules/rating/rate-card.ts';
+import { isFromCms } from '../imported-plan.ts';
+import type { Evidence } from './evidence.ts';
+import { findLargest, isExtreme, isFar, type Move } from './moves.ts';
+import { listDepartures, measurePremiums } from './premiums.ts';
+import { listTermMoves, measureCare, type TermMove } from './terms.ts';
+
+export interface PlanMove extends Move {
+  /** The same for all variants of a plan. */
+  readonly planId: string;
+}
+
+/** In cents a year. A fifth of the cost of care in a Silver 94 plan is one copay. */
+const farCareCost = 100_00;
+
+function keepLargest<Each extends Move>(
+  list: (Each & PlanMove)[],
+  plan: PlanCard,
+  moves: readonly Each[],
+): void {
+  // An ordinary move from $0 has the largest factor, and must not hide an extreme one.
+  const largest = findLargest(moves.filter(isExtreme)) ?? findLargest(moves);
+  if (largest !== undefined) list.push({ ...largest, planId: plan.kind.standardId });
+}
+
+export class PlanMoves {
+  readonly premiums: PlanMove[] = [];
+  readonly care: PlanMove[] = [];
+  /** The far moves that the landscape file does not confirm. */
+  readonly unconfirmed = {
+    premiums: [] as PlanMove[],
+    care: [] as PlanMove[],
+    /** These two are only of plans from CMS. An organization designs its own plans as it likes. */
+    departures: [] as PlanMove[],
+    terms: [] as (TermMove & PlanMove)[],
+    /** The counties in which such a move can decide a benchmark. */
+    counties: new Set<string>(),
+  };
+  readonly #state: string;
+  readonly #planYear: number;
+  readonly #evidence: Evidence;
+  #listCareMoves: ReturnType<typeof measureCare> | undefined;
+
+  constructor(state: string, planYear: number, evidence: Evidence) {
+    this.#state = state;
+    this.#planYear = planYear;
+    this.#evidence = evidence;
+  }
+
+  /** @param fields those that differ */
+  add(before: Plan, after: Plan, fields: readonly string[]): void {
+    if (fields.length === 0) return;
+    const [old, now] = [toPlanCard(before), toPlanCard(after)];
+    if (fields.some((field) => field.startsWith('premiums'))) this.#addPremiums(old, now, isFromCms(after));
+
+    const terms = listTermMoves(old, now, this.#evidence);
+    for (const [field, moves] of groupBy(terms.filter(isFar), (move) => move.field)) {
+      if (isFromCms(after)) keepLargest(this.unconfirmed.terms, old, moves);
+      if (field === 'ehbShare') this.#doubtBenchmarks(now, moves);
+    }
+
+    if (now.kind.isDental || !before.benefits?.length || !after.benefits?.length) return;
+    // The landscape check covers deductibles and maximums, but not copays.
+    const hasOtherLimits = fields.some((field) => field.startsWith('planCostShares'));
+    const hasOtherPrices = fields.includes('benefits.copay') || fields.includes('benefits.coinsurance');
+    this.#addCare(
+      old,
+      now,
+      hasOtherLimits && !hasOtherPrices && terms.every(({ field }) => field === 'ehbShare'),
+    );
+  }
+
+  #addPremiums(old: PlanCard, now: PlanCard, isCms: boolean): void {
+    const { all, unconfirmed } = measurePremiums(old, now, this.#evidence);
+    keepLargest(this.premiums, old, all);
+    keepLargest(this.unconfirmed.premiums, old, unconfirmed);
+    this.#doubtBenchmarks(now, unconfirmed);
+    // A smaller service area can be a correction. A plan that is listed without any rates is none.
+    const list = now.rates.length > 0 ? this.unconfirmed.departures : this.unconfirmed.premiums;
+    if (isCms) keepLargest(list, old, listDepartures(old, now, this.#evidence));
+  }
+
+  #addCare(old: PlanCard, now: PlanCard, hasOnlyConfirmedMoves: boolean): void {
+    this.#listCareMoves ??= measureCare(this.#state, this.#planYear);
+    const moves = this.#listCareMoves(old, now);
+    keepLargest(this.care, old, moves);
+    // A limit that is new has not moved, so the plan must also be in the file.
+    const isConfirmed = ({ counties }: Move) =>
+      hasOnlyConfirmedMoves &&
+      this.#evidence.hasLimit(now, counties, { name: 'deductible', whom: 'individual' });
+    const costly = moves.filter(({ from, to = 0 }) => Math.abs(to - from) > farCareCost);
+    keepLargest(
+      this.unconfirmed.care,
+      old,
+      costly.filter((move) => isFar(move) && !isConfirmed(move)),
+    );
+  }
+
+  #doubtBenchmarks({ kind }: PlanCard, moves: readonly Move[]): void {
+    if (!countsTowardBenchmark(kind)) return;
+    for (const { counties } of moves) for (const county of counties) this.unconfirmed.counties.add(county);
+  }
+}

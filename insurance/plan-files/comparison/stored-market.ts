@@ -1,0 +1,52 @@
+/** Compares a market that CMS files list with the stored one, before anything is written. */
+import { inGroups } from '../../../src/lib/groups.ts';
+import type { MarketDeclaration } from '../../../src/plan/types.ts';
+import { keepOptional } from '../../rules/rating/declaration.ts';
+import { type Decision, maxConcurrent } from '../decision.ts';
+import { Declarations, type MarketName, type Scope } from '../declarations.ts';
+import { checkMarkets } from '../landscape/check.ts';
+import type { Landscape } from '../landscape/landscape.ts';
+import { QuotedPlans } from '../landscape/quoted-plans.ts';
+import type { MarketFact } from '../layout.ts';
+import { fromLandscapes } from './evidence.ts';
+import { MarketChange, type Measures } from './market-change.ts';
+
+export interface StoredMarket {
+  readonly name: MarketName;
+  readonly scope: Scope;
+  /** The IDs of its stored plans. */
+  readonly objectIds: ReadonlySet<string>;
+  readonly declared: MarketDeclaration;
+  /** What the files say about it. */
+  readonly facts: readonly MarketFact[];
+  readonly landscapes: readonly Landscape[];
+  /** Each finds what the import would do with one plan. */
+  readonly deciders: readonly (() => Promise<Decision | undefined>)[];
+}
+
+export async function measureStoredMarket(market: StoredMarket): Promise<Measures> {
+  const { name, objectIds, declared, landscapes } = market;
+  const change = new MarketChange(name, fromLandscapes(landscapes, name));
+  const quoted = new QuotedPlans();
+  for (const group of inGroups(market.deciders, maxConcurrent)) {
+    for (const decision of await Promise.all(group.map((decide) => decide()))) {
+      if (decision === undefined) continue;
+      const { kind, objectId, plan, former } = decision;
+      const before = former ?? (objectIds.has(objectId) ? plan : undefined);
+      const after = kind === 'deleted' ? undefined : (plan ?? former);
+      change.add(before, after);
+      if (after !== undefined && landscapes.length > 0) quoted.add(after);
+    }
+  }
+  const declarations = new Declarations(market.scope);
+  for (const fact of market.facts) declarations.addFact(name.org, fact);
+  const next = { ...declared };
+  for (const { body } of declarations.list()) {
+    Object.assign(next, body);
+    if (body.benchmarkPlans !== undefined) next.optionalPlans = keepOptional(declared, body.benchmarkPlans);
+  }
+  // The landscape file only confirms amounts here. An import reports its differences after it has stored the plans.
+  const [comparison] = checkMarkets([{ name, quoted }], landscapes, false).comparisons;
+  const counties = comparison?.listCounties('agrees') ?? [];
+  return change.measure(declared, { ...next, sources: [{ source: { landscape: 'agrees' }, counties }] });
+}

@@ -1,0 +1,207 @@
+import { canonical } from '../../src/lib/json/canonical.ts';
+import { mergePlans } from '../../src/plan/document/merge.ts';
+import type { Plan } from '../../src/plan/types.ts';
+import { mergeIgnoringWording } from '../rules/checks/share-change.ts';
+import {
+  type Change,
+  describeChanges,
+  describeRevisions,
+  findChanges,
+  removed,
+} from '../rules/document/describe.ts';
+import type { MergeRules } from '../rules/document/stated-rates.ts';
+import { areSameRates } from '../rules/document/stated-rates.ts';
+import type { UnreadableCell } from '../sheets/row.ts';
+import { type Base, findBase } from './base.ts';
+import { type Decision, type Note, type Rules, type StoredPlans, toLabel } from './decision.ts';
+import type { NewestPlan } from './revisions.ts';
+import { mergeStated, type StatedPlan } from './stated-plan.ts';
+
+const maxZeros = 20;
+const clean = { marks: ['clean'] } as const;
+
+/** Returns the IDs that a plan may have had before a spreadsheet removed leading zeros. */
+function listWithZeros({ objectId, id, planYear, whole }: StatedPlan): readonly string[] {
+  if (whole !== undefined || !/^[1-9]\d*$/.test(id)) return [];
+  const end = `${id}:${planYear}`;
+  const org = objectId.slice(0, -end.length);
+  return Array.from({ length: maxZeros }, (_, index) => org + '0'.repeat(index + 1) + end);
+}
+
+/**
+ * Decides about a plan that is only written if it is new.
+ *
+ * @param compares whether to find out if it is stored already, rather than leave that to the API
+ */
+export async function decideNew(
+  stated: StatedPlan,
+  stored: StoredPlans | undefined,
+  compares: boolean,
+  rules: Partial<MergeRules>,
+): Promise<Decision> {
+  const { objectId } = stated;
+  const { plan, cells } = mergeStated(stated, undefined, rules);
+  // The API compares bytes, but an export may word prices differently, and earlier versions stored rates differently.
+  const mayLookDifferent = stated.revision !== undefined || plan?.premiums !== undefined;
+  const found =
+    (compares || mayLookDifferent) && (await stored?.isReadable()) && (await stored?.find(objectId, plan));
+  if (found) {
+    if (found.isSame && plan !== undefined) return toIdentical(plan, found.revision, cells);
+    const former = await stored?.revisions.readPlan(objectId, found.revision);
+    if (former !== undefined && agreesWith(stated, former, rules)) return toUnchanged(former, found.revision);
+  }
+  const decision = await toNew(stated, plan, cells, stored);
+  if (plan !== undefined || (await stored?.find(objectId, plan)) === undefined) return decision;
+  // The row lacks columns that a new plan needs, but that does not matter for a stored one.
+  return { ...decision, kind: 'kept', cells: [], notes: [{ text: 'already stored', remedy: 'replace' }] };
+}
+
+/** Whether a stored plan has all that the file states, and no other benefits or rates. */
+function agreesWith(stated: StatedPlan, stored: Plan, rules: Partial<MergeRules>): boolean {
+  const { plan, cells, missing } = mergeStated(stated, stored, rules);
+  return plan !== undefined && cells.length + missing.length === 0 && areSamePlans(plan, stored);
+}
+
+export const areSamePlans = ({ premiums: a, ...one }: Plan, { premiums: b, ...other }: Plan): boolean =>
+  canonical(one) === canonical(other) && areSameRates(a, b);
+
+export function toIdentical(plan: Plan, revision: number, cells: readonly UnreadableCell[]): Decision {
+  return { ...toUnchanged(plan, revision), cells, isIdentical: true };
+}
+
+function toUnchanged(plan: Plan, revision: number): Decision {
+  const { objectId } = plan;
+  return {
+    objectId,
+    label: toLabel(objectId, plan),
+    kind: 'unchanged',
+    plan,
+    revision,
+    cells: [],
+    notes: [],
+  };
+}
+
+async function toNew(
+  stated: StatedPlan,
+  plan: Plan | undefined,
+  cells: readonly UnreadableCell[],
+  stored: StoredPlans | undefined,
+): Promise<Decision> {
+  const { objectId, id } = stated;
+  const common = { objectId, label: toLabel(objectId, plan), cells };
+  const others = listWithZeros(stated);
+  const twin = others.length > 0 ? await stored?.findAny(others) : undefined;
+  if (twin !== undefined) {
+    const other = '0'.repeat(twin.length - objectId.length) + id;
+    const text = `not imported, because there is a plan ${other}. If ${id} lost its leading zeros, format the column as text`;
+    return { ...common, kind: 'kept', notes: [{ text }] };
+  }
+  if (plan !== undefined)
+    return { ...common, kind: 'new', plan, notes: [], ...(stated.isPublished && clean) };
+  // No plan and no unreadable cell means that the file is a rate table.
+  const notes = cells.length > 0 ? [] : [{ text: 'there is no such plan, so its rates were skipped' }];
+  return { ...common, kind: 'invalid', notes };
+}
+
+/**
+ * Decides about a plan that may be stored. It then gets only what the files change: since the revision in a table, since
+ * the last import of CMS files, or else since now.
+ */
+export async function decide(
+  stated: StatedPlan,
+  stored: StoredPlans,
+  rules: Rules & Partial<MergeRules>,
+): Promise<Decision> {
+  const { objectId, revision } = stated;
+  const { plan, cells } = mergeStated(stated, undefined, rules);
+  const found = await stored.find(objectId, plan);
+  if (found === undefined) {
+    const decision = await toNew(stated, plan, cells, stored);
+    const isDeleted =
+      revision !== undefined && (await stored.revisions.readPlan(objectId, revision)) !== undefined;
+    if (!isDeleted) return { ...decision, revision: 0 };
+    const note =
+      'not imported, because it was deleted after the export. To create it again, clear its revision';
+    return { objectId, label: decision.label, kind: 'kept', cells, notes: [{ text: note }] };
+  }
+  if (found.isSame && plan !== undefined) return toIdentical(plan, found.revision, cells);
+  const newest = await stored.revisions.readNewest(objectId, found.revision);
+  const base = await findBase(stated, newest, stored.revisions, rules);
+  if ('plan' in base) return update(stated, base, newest, rules, plan);
+  return agreesWith(stated, newest.plan, rules)
+    ? toUnchanged(newest.plan, newest.revision)
+    : toKept(newest.plan, [], base);
+}
+
+const unreadable: Note = { text: 'a cell cannot be read' };
+
+function toKept(former: Plan, cells: readonly UnreadableCell[], note: Note): Decision {
+  const { objectId } = former;
+  const notes = [{ ...note, text: `kept, because ${note.text}` }];
+  return { objectId, label: toLabel(objectId, former), former, kind: 'kept', cells, notes };
+}
+
+/** @param filed the plan as the files alone give it */
+function update(
+  stated: StatedPlan,
+  base: Base,
+  newest: NewestPlan,
+  rules: Rules & Partial<MergeRules>,
+  filed: Plan | undefined,
+): Decision {
+  const { plan: mine, cells, missing, notes: remarks = [] } = mergeStated(stated, base.plan, rules);
+  if (mine === undefined) return toKept(newest.plan, cells, unreadable);
+  const faults = cells.filter(({ isIgnored }) => isIgnored !== true);
+  // CMS may never correct an unreadable cell, so it must not block the plan's other corrections.
+  const isHarmless = rules.isWhole && !faults.some(({ isImplausible }) => isImplausible);
+  if (faults.length > 0 && (!isHarmless || losesValues(base.plan, mine)))
+    return toKept(newest.plan, cells, unreadable);
+  const { plan, lines, newer, conflicts } =
+    base.plan === newest.plan
+      ? { plan: mine, lines: [], newer: [], conflicts: [] }
+      : keepEdits(stated, base, mine, newest.plan, rules);
+  const notes = lines.map(({ name, from = 'empty', to }): Note => {
+    const file = to === removed ? 'removes it' : `says ${to}`;
+    return { ...base.since, text: `${name} stays ${from}: ${base.since.text}, and the file ${file}` };
+  });
+  if (missing.length > 0)
+    notes.push({ text: `keeps what is not in the file: ${missing.join(', ')}`, remedy: 'remove-missing' });
+  const isSame = areSamePlans(plan, newest.plan);
+  const unreverted = base.exported && mergeIgnoringWording(base.exported, plan, newest.plan).plan;
+  const reverts = !isSame && unreverted !== undefined && !areSamePlans(unreverted, plan);
+  const unedited = base.isClean ? mine : filed;
+  const isClean =
+    stated.isPublished && unedited !== undefined && (plan === unedited || areSamePlans(plan, unedited));
+  return {
+    ...toUnchanged(newest.plan, newest.revision),
+    ...(!isSame && { kind: 'changed', plan, ...(isClean && clean) }),
+    former: newest.plan,
+    cells,
+    remarks,
+    notes,
+    ...(newer.length > 0 && { newer }),
+    ...(conflicts.length > 0 && { contested: base.plan }),
+    ...(reverts && { reverted: describeChanges(unreverted, plan) }),
+  };
+}
+
+const losesValues = ({ premiums: _from, ...from }: Plan, { premiums: _to, ...to }: Plan): boolean =>
+  findChanges(from, to).changes.some((change) => change.to === undefined);
+
+/** Applies the changes from `base` to `mine` to the newest plan, and describes the values that still differ from the files. */
+function keepEdits(stated: StatedPlan, base: Base, mine: Plan, newest: Plan, rules: Rules) {
+  // A price that the same table has changed and changed back is left in the table's wording.
+  const merge = base.since.isRevertible ? mergeIgnoringWording : mergePlans;
+  const { plan, conflicts } = merge(base.plan, mine, newest);
+  const said = mergeStated(stated, plan, { ...rules, isConfirmed: true }).plan;
+  const others = (said === undefined ? [] : findChanges(plan, said).changes).filter(
+    ({ path }) => !conflicts.some((conflict) => `${path}/`.startsWith(`${conflict.path}/`)),
+  );
+  const staying = conflicts.map(({ path, theirs, mine: file }) => ({ path, from: theirs, to: file }));
+  const describe = (changes: readonly Change[]) => describeRevisions(newest, [changes]).flat();
+  // Also reports values that were imported and then changed back in the same file, which would otherwise be kept silently.
+  return rules.overwrites && !base.since.isRevertible
+    ? { plan, conflicts, lines: describe(staying), newer: describe(others) }
+    : { plan, conflicts, lines: describe([...staying, ...others]), newer: [] };
+}

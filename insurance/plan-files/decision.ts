@@ -1,0 +1,94 @@
+/** The decision that an import makes about each plan, and the inputs to it. */
+
+import type { Selection } from '../../src/plan/selection.ts';
+import type { Plan } from '../../src/plan/types.ts';
+import type { ChangeLine } from '../rules/document/describe.ts';
+import type { UnreadableCell } from '../sheets/row.ts';
+import type { MarketDeclaration, MarketName } from './declarations.ts';
+import type { StoredPlan } from './layout.ts';
+import type { Mark, Revisions } from './revisions.ts';
+
+/** How many stored plans are read at a time. Browsers have six connections to a server. */
+export const maxConcurrent = 6;
+
+/** Looks up the stored versions of a table's plans. */
+export interface StoredPlans {
+  /** Returns the revision of a stored plan, and whether it is the same as in the file; undefined if it is not stored. */
+  find(
+    objectId: string,
+    plan: Plan | undefined,
+  ): Promise<{ readonly revision: number; readonly isSame: boolean } | undefined>;
+  /** Whether the caller may read stored plans. A token that may only write can still add plans. */
+  isReadable(): Promise<boolean>;
+  /** Returns the id of one of these plans that is stored; undefined if none is. */
+  findAny(objectIds: readonly string[]): Promise<string | undefined>;
+  /** Returns the ids of the organization's plans of a state and year that say they come from CMS files. */
+  listCmsPlans(state: string, planYear: number): Promise<readonly string[]>;
+  /** Returns the ids of all the organization's plans of a state, by default in any year. */
+  listPlans(state: string, planYear?: number): Promise<readonly string[]>;
+  /** Returns what is declared about a market; undefined if the caller may not read that. */
+  readDeclaration(market: MarketName): Promise<MarketDeclaration | undefined>;
+  /** Lists the organization's plans of some states and years. Absent where that would take too long. */
+  list?(selection: Selection): AsyncIterable<StoredPlan>;
+  /** Announces which plans will be asked for, so that they can be read together. */
+  expect?(selection: Selection): void;
+  readonly revisions: Revisions;
+}
+
+/** What an import does with a plan of a table. */
+export interface Decision {
+  /** `invalid`: a required value is missing. */
+  readonly kind: 'new' | 'changed' | 'deleted' | 'unchanged' | 'kept' | 'invalid';
+  readonly objectId: string;
+  /** The plan's name in messages. */
+  readonly label: string;
+  /** The plan to write; undefined if it is deleted, or nothing is written. */
+  readonly plan?: Plan;
+  /** The revision that it replaces: 0 if it must be new, and undefined if that does not matter. */
+  readonly revision?: number;
+  readonly marks?: readonly Mark[];
+  /** Whether the files alone give exactly the stored plan. */
+  readonly isIdentical?: true;
+  /** The stored plan, if it differs. */
+  readonly former?: Plan;
+  /** What would be written if another variant did not hold the plan back. */
+  readonly held?: Plan | undefined;
+  /** The version that the file is based on, if the file and a later edit have changed the same value of it. */
+  readonly contested?: Plan;
+  /** Cells that cannot be used. */
+  readonly cells: readonly UnreadableCell[];
+  readonly notes: readonly Note[];
+  /** What happens to the plan beyond what its own rows say. Unlike notes, these are not faults. */
+  readonly remarks?: readonly string[];
+  /** Values that stay although the file has others, because it has not changed them since the export. */
+  readonly newer?: readonly ChangeLine[];
+  /** The changes that replace what was edited after the export. */
+  readonly reverted?: readonly ChangeLine[];
+}
+
+export const isWritten = ({ kind }: Decision): boolean =>
+  kind === 'new' || kind === 'changed' || kind === 'deleted';
+
+/** A difference between the file and what gets stored. */
+export interface Note {
+  readonly text: string;
+  /** The import option that would resolve it. */
+  readonly remedy?: 'replace' | 'overwrite' | 'remove-missing' | undefined;
+  /** Whether the file's value would be used without `keepsEdits`. */
+  readonly isRevertible?: true;
+}
+
+/** How an import changes stored plans. */
+export interface Rules {
+  /** The user who imports; undefined if unknown. */
+  readonly subject: string | undefined;
+  /** Whether to overwrite other people's changes. */
+  readonly overwrites: boolean;
+  /** Whether the user's own edits since the export stay, as other people's do. */
+  readonly keepsEdits?: boolean | undefined;
+  /** Whether services that the file lacks are removed. */
+  readonly removesMissing: boolean;
+}
+
+export const toLabel = (objectId: string, plan: Plan | undefined): string =>
+  plan?.planName === undefined ? objectId : `${plan.planName} (${objectId})`;

@@ -1,0 +1,108 @@
+/** Uses a plan's history to separate people's edits from imported CMS values. */
+import { mergePlans } from '../../src/plan/document/merge.ts';
+import type { Plan } from '../../src/plan/types.ts';
+import {
+  isBeginning,
+  isClean,
+  isCmsImport,
+  isLinkedUndo,
+  type NewestPlan,
+  type RevisionSummary,
+  type Revisions,
+  undoes,
+} from './revisions.ts';
+
+export interface ImportedPlan {
+  /** The plan without edits. Undefined if it was never imported. */
+  readonly plan: Plan | undefined;
+  /** Who made the last edit; undefined if there is none. */
+  readonly editor: string | undefined;
+  /** Why it is unknown whether there are edits. There is then neither a plan nor an editor. */
+  readonly gap?: string;
+}
+
+/** Whether a plan says that it comes from CMS files. */
+export const isFromCms = ({ attributes }: Pick<Plan, 'attributes'>): boolean =>
+  attributes?.['source'] === 'cms-puf';
+
+/**
+ * Returns undefined while the history is not available.
+ *
+ * @param subject who imports now
+ */
+export async function readImportedPlan(
+  newest: NewestPlan,
+  revisions: Revisions,
+  subject: string | undefined,
+): Promise<ImportedPlan | undefined> {
+  const listed = await revisions.listSinceCreation(newest);
+  const [oldest] = listed;
+  if (oldest === undefined) return undefined;
+  // Copies, deletions and their undos leave the values as they were.
+  const history = fromBeginning(listed.filter((each) => each === oldest || each.copyOf === undefined)).filter(
+    ({ operation }, at) => at === 0 || (operation !== 'delete' && operation !== 'create'),
+  );
+  const [first] = history;
+  if (first === undefined) {
+    const missing = oldest.copyOf ?? oldest.base;
+    const what = missing ? `revision r${missing}` : `the revisions before r${oldest.revision}`;
+    return { plan: undefined, editor: undefined, gap: `its history lacks ${what}, so it may have edits` };
+  }
+  // Up to c89f9deb, imports gave no reason. Only an account that created a plan could import it again.
+  const isOwnImport = ({ operation, actor }: RevisionSummary) =>
+    !isCmsImport(first) && operation !== 'patch' && actor === subject && first.actor === subject;
+  // What the undo of an import brings back is only known with the revision before that import.
+  const isKnown = (each: RevisionSummary) => !isLinkedUndo(each) || findUndone(history, each) > 0;
+  const isImport = (each: RevisionSummary) =>
+    (isCmsImport(each) ? isKnown(each) : isOwnImport(each)) ||
+    (each.operation === 'create' && isFromCms(newest.plan)) ||
+    (each.operation === 'repair' && each !== first);
+  const editor = history.findLast((each) => !isImport(each))?.actor;
+  if (editor === undefined) return { plan: newest.plan, editor };
+  if (!isImport(first)) return { plan: undefined, editor };
+
+  const read = (at: number) => revisions.readPlan(newest.plan.objectId, history[at]?.revision);
+  return { plan: await replayImports(history, isImport, read), editor };
+}
+
+/** Returns the position of the first revision that another undoes; -1 if there is none. */
+const findUndone = (history: readonly RevisionSummary[], undo: RevisionSummary): number =>
+  history.findIndex((each) => undoes(undo, each));
+
+/** Leaves out what a clean import has replaced, unless an undo has reached back to it. Returns none after a gap. */
+function fromBeginning(history: readonly RevisionSummary[]): readonly RevisionSummary[] {
+  let reached = history.length;
+  for (const [at, each] of [...history.entries()].reverse()) {
+    if (isClean(each) && at < reached) return history.slice(at);
+    if (isLinkedUndo(each) && isCmsImport(each)) reached = Math.min(reached, findUndone(history, each));
+  }
+  const start = history.findIndex(isBeginning);
+  return start < 0 ? [] : history.slice(start);
+}
+
+/** Returns the plan as the imports alone would have left it; undefined if a revision cannot be read. */
+async function replayImports(
+  history: readonly RevisionSummary[],
+  isImport: (revision: RevisionSummary) => boolean,
+  read: (at: number) => Promise<Plan | undefined>,
+): Promise<Plan | undefined> {
+  const firstEdit = history.findIndex((each) => !isImport(each));
+  const replayed = new Map<number, Plan | undefined>();
+  const readReplayed = async (at: number) => (at < firstEdit ? await read(at) : replayed.get(at));
+  let plan = await read(firstEdit - 1);
+  for (const [at, each] of history.entries()) {
+    if (at < firstEdit) continue;
+    if (isClean(each)) plan = await read(at);
+    else if (isImport(each)) {
+      // The undo of an import also brings back the edits that it has overwritten.
+      const undone = isLinkedUndo(each) ? findUndone(history, each) : -1;
+      const [before, after] =
+        undone > 0
+          ? [await readReplayed(undone), await readReplayed(undone - 1)]
+          : [await read(at - 1), await read(at)];
+      plan = plan && before && after && mergePlans(before, plan, after).plan;
+    }
+    replayed.set(at, plan);
+  }
+  return plan;
+}

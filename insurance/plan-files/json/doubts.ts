@@ -1,0 +1,51 @@
+import { count } from '../../../src/lib/count.ts';
+import type { Plan } from '../../../src/plan/types.ts';
+import { listCounties } from '../../rules/document/stated-rates.ts';
+import { explainUnknownCounty } from '../unknown-counties.ts';
+
+/** Bounds the memory for a file of any length. The federal files have about a fifth as many. */
+const maxRemembered = 100_000;
+const maxWarnings = 10;
+
+/** Finds signs of damage in the valid plans of a JSON file: a plan that appears twice, and an unknown county. */
+export class JsonDoubts {
+  readonly #unit: string;
+  /** Where each plan first appears. */
+  readonly #numbers = new Map<string, number>();
+  readonly #counties = new Set<string>();
+  readonly #warnings: string[] = [];
+  #omitted = 0;
+
+  /** @param unit what the numbers count */
+  constructor(unit: 'Line' | 'Plan') {
+    this.#unit = unit;
+  }
+
+  add({ objectId, premiums = [] }: Plan, number: number): void {
+    const first = this.#numbers.get(objectId);
+    if (first !== undefined)
+      this.#warn(number, `${objectId} is also in ${this.#unit.toLowerCase()} ${first}. Remove one of them`);
+    else if (this.#numbers.size < maxRemembered) this.#numbers.set(objectId, number);
+    for (const code of premiums.flatMap(listCounties)) {
+      if (this.#counties.has(code)) continue;
+      this.#counties.add(code);
+      const problem = explainUnknownCounty(code);
+      if (problem !== undefined) this.#warn(number, problem);
+    }
+  }
+
+  /** A file may delete a plan and create it again. */
+  delete(objectId: string): void {
+    this.#numbers.delete(objectId);
+  }
+
+  list(): string[] {
+    const rest = this.#omitted === 0 ? [] : [`Not shown: ${count(this.#omitted, 'such warning')}.`];
+    return [...this.#warnings, ...rest];
+  }
+
+  #warn(number: number, problem: string): void {
+    if (this.#warnings.length < maxWarnings) this.#warnings.push(`${this.#unit} ${number}: ${problem}.`);
+    else this.#omitted++;
+  }
+}

@@ -1,0 +1,84 @@
+/** Reads plans in JSON as the items of an import, so that they are decided and reviewed like those of a table. */
+
+import { type NamedFile, nameOf } from '../../../src/client/files/decode.ts';
+import { NotJsonError, PlanFile, unclosedArray } from '../../../src/client/files/plan-file.ts';
+import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import type { Line } from '../../../src/lib/json/lines.ts';
+import { type JsonMessages, parseJson } from '../../../src/lib/json/parse.ts';
+import { isObject, type Json } from '../../../src/lib/json/value.ts';
+import { toShownId } from '../../../src/plan/id.ts';
+import type { Plan } from '../../../src/plan/types.ts';
+import type { Item } from '../layout.ts';
+import type { PlanFiles } from '../layouts.ts';
+import { JsonDoubts } from './doubts.ts';
+import { readJsonBytes } from './zipped-json.ts';
+
+/** Returns why a value is not a valid plan; undefined if it is. */
+export type FindFault = (value: Json) => Promise<string | undefined>;
+
+/** More than the API takes, because the text may be indented. */
+const maxPlanBytes = 8 * 1_048_576;
+
+const messages: JsonMessages = {
+  notUtf8: 'It is not text in UTF-8. Save the file in that encoding.',
+  invalid: (fault) => `It is not valid JSON${fault === undefined ? '' : `: ${fault.problem}`}.`,
+  ambiguous: ({ problem }) => `It is ambiguous: ${problem}.`,
+};
+
+export function openJson(file: NamedFile, findFault: FindFault): PlanFiles {
+  const name = nameOf(file);
+  return {
+    reason: undefined,
+    async *read(): AsyncGenerator<Item> {
+      const plans = new PlanFile(readJsonBytes(file), 0, maxPlanBytes);
+      const seen = new Set<string>();
+      const doubts = new JsonDoubts('Plan');
+      let number = 0;
+      for await (const line of readLines(plans, name)) {
+        const skip = (fault: string): Item => ({
+          kind: 'gap',
+          text: `Plan ${number} of ${name} was skipped. ${fault}`,
+        });
+        number++;
+        const read = await readPlan(line, findFault);
+        if (typeof read === 'string') yield skip(read);
+        else if (seen.has(read.plan.objectId)) yield skip(`The file already has ${read.plan.objectId}.`);
+        else {
+          const { plan: whole, revision } = read;
+          const { objectId, planYear = '' } = whole;
+          seen.add(objectId);
+          doubts.add(whole, number);
+          const plan = { objectId, id: toShownId(objectId), planYear: `${planYear}`, revision, whole };
+          yield { kind: 'plan', plan };
+        }
+      }
+      for (const text of doubts.list()) yield { kind: 'note', text };
+      if (plans.isUnclosed) yield { kind: 'note', text: `${name} ${unclosedArray}` };
+      if (plans.isCut) yield { kind: 'gap', text: `${name} is an incomplete export. Export it again.` };
+    },
+  };
+}
+
+async function* readLines(plans: PlanFile, name: string): AsyncGenerator<Line> {
+  try {
+    yield* plans.lines();
+  } catch (cause) {
+    if (!(cause instanceof NotJsonError)) throw cause;
+    const advice = 'Choose a workbook, a CSV file, plans in JSON, or CMS Public Use Files.';
+    throw new ExplainedError(`${name} is neither a table nor JSON. ${advice}`, { cause });
+  }
+}
+
+/** Reads a plan, or one with its revision as exports have it. Returns a message if it is neither. */
+async function readPlan({ bytes }: Line, findFault: FindFault) {
+  if (bytes === undefined) return 'It is too large.';
+  const parsed = parseJson(bytes, messages);
+  if ('detail' in parsed) return parsed.detail;
+  // It comes from `JSON.parse`.
+  const value = parsed.value as Json;
+  const { plan = value, revision = 0 } = isObject(value) && 'plan' in value ? value : { plan: value };
+  if (typeof revision !== 'number' || !Number.isSafeInteger(revision) || revision < 0)
+    return 'Its revision is not a whole number.';
+  // Without a fault, it is a plan.
+  return (await findFault(plan)) ?? { plan: plan as unknown as Plan, revision: revision || undefined };
+}

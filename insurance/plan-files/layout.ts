@@ -1,0 +1,123 @@
+/** The interface of a file layout, and the results of reading one. */
+import type { Selection } from '../../src/plan/selection.ts';
+import type { Plan } from '../../src/plan/types.ts';
+import type { UnreadableCell } from '../sheets/row.ts';
+import type { Table } from '../sheets/table.ts';
+import type { ImportDates } from './cms/import-dates.ts';
+import type { Landscape } from './landscape/landscape.ts';
+import type { StatedPlan } from './stated-plan.ts';
+
+/** A kind of file, or several kinds that are read together, such as the CMS Public Use Files. */
+export interface Layout {
+  /** Completes "plans.csv is …". */
+  readonly name: string;
+  /** Whether it states plans. One import takes them from one layout. */
+  readonly hasPlans: boolean;
+  /** What the history gives as the reason for the changes of an import. */
+  readonly reason?: string;
+  /** Decides by `table.beginning`, never by the name of the file. */
+  matches(table: Table): boolean;
+  /**
+   * Reads all tables that matched, from their beginning.
+   *
+   * @throws {ExplainedError} before the first plan, if the tables cannot be imported at all
+   */
+  read(tables: readonly Table[], options: ReadOptions): AsyncIterable<Item>;
+}
+
+/** The properties needed to look up a stored plan's rates. */
+export type StoredPlan = Pick<
+  Plan,
+  'objectId' | 'planYear' | 'state' | 'market' | 'metalLevel' | 'offeredTo' | 'attributes'
+>;
+
+export interface ReadOptions {
+  readonly org: string;
+  /** Postal codes of the states to read. Default: all. */
+  readonly states?: ReadonlySet<string> | undefined;
+  /** Whether each row of a simple table must name its plan. */
+  readonly needsPlan?: boolean | undefined;
+  /** Whether there are stored plans that a landscape file by itself could check. */
+  readonly hasStore?: boolean | undefined;
+  /** Called only if CMS rates come without their plans. Undefined if stored plans may not change. */
+  readonly listStored?:
+    | ((selection: Selection) => AsyncIterable<StoredPlan> | Iterable<StoredPlan>)
+    | undefined;
+  /** Called with the states and years of all listings, before the first. */
+  readonly onMarkets?: ((selection: Selection) => void) | undefined;
+  /** Returns a stored plan, by default at its newest revision. Undefined if stored plans may not change. */
+  readonly readPlan?: ((objectId: string, revision?: number) => Promise<Plan | undefined>) | undefined;
+  /** Returns a plan as the import would store it; undefined if it would keep the stored one because of a fault. */
+  readonly preview?: ((plan: StatedPlan) => Promise<Plan | undefined>) | undefined;
+}
+
+export type Item = { readonly kind: 'plan'; readonly plan: StatedPlan } | Finding | MarketFact | Origin;
+
+export type Finding =
+  /** A cell that belongs to no single plan; those of a plan come with its conversion. The import fails. */
+  | { readonly kind: 'cell'; readonly cell: UnreadableCell }
+  /** Something that is missing from the result, such as the rates of a plan. The import fails. */
+  | { readonly kind: 'gap'; readonly text: string }
+  /** Something that people should know. The import succeeds. It prints the `outliers` only on request. */
+  | { readonly kind: 'note'; readonly text: string; readonly outliers?: readonly string[] };
+
+/** Says that the files are from CMS. It comes first, and its contents are complete before the first plan. */
+export interface Origin {
+  readonly kind: 'origin';
+  readonly dates: ImportDates;
+  readonly landscapes: readonly Landscape[];
+  /** If there are only landscape files: what to say if no stored plans can be checked against them. */
+  readonly refusal: string | undefined;
+}
+
+export type MarketFact = Listing | ZipCounties | Renewals;
+
+/** All plans that CMS files list for a state and year, including those that could not be read. */
+export interface Listing {
+  readonly kind: 'listing';
+  readonly state: string;
+  readonly planYear: number;
+  readonly plans: readonly ListedPlan[];
+  /** False if a row has no readable plan ID. */
+  readonly isComplete: boolean;
+  /** Each converts one of the plans ahead of its turn, to compare the market before anything is written. */
+  readonly readers: readonly (() => StatedPlan)[];
+}
+
+export interface ListedPlan {
+  readonly objectId: string;
+  /** What it counts as for the benchmark, or may count as because a cell is unreadable. Undefined for other plans. */
+  readonly benchmark: 'silver' | 'dental' | undefined;
+  /** The counties of its service area. Undefined for the whole state, and if they are not known. */
+  readonly counties: readonly string[] | undefined;
+}
+
+/** The FIPS codes of the counties of each ZIP code in a state, the one with the most land first. */
+export interface ZipCounties {
+  readonly kind: 'zip-counties';
+  readonly state: string;
+  readonly counties: Readonly<Record<string, readonly string[]>>;
+}
+
+/** What becomes of last year's plans in a state. */
+export interface Renewals {
+  readonly kind: 'renewals';
+  readonly state: string;
+  /** The year of the successors. */
+  readonly planYear: number;
+  readonly renewals: readonly Renewal[];
+}
+
+export interface Renewal {
+  /** Last year's HIOS plan ID, without a variant. */
+  readonly from: string;
+  /** Undefined if the plan ends. */
+  readonly to: string | undefined;
+  /** The successor for members who age out of a catastrophic or child-only plan. */
+  readonly ageOffTo: string | undefined;
+  readonly county: string;
+  /** Undefined for the whole county. */
+  readonly zipCode: string | undefined;
+  /** `ReasonForCrosswalk`: 0 same id; 1 new id; 2 same product; 3, 6, 7 another product; 8 another insurer; 4, 5, 10 ended. */
+  readonly reason: number;
+}

@@ -1,0 +1,88 @@
+import { type NamedFile, nameOf } from '../../src/client/files/decode.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { nameTable } from '../sheets/row.ts';
+import { explainQuotedLines } from '../sheets/stray-quotes.ts';
+import { listWarnings, openTables, type Table } from '../sheets/table.ts';
+import { cmsFiles } from './cms/layout.ts';
+import { findZippedJson } from './json/zipped-json.ts';
+import type { Item, Layout, ReadOptions } from './layout.ts';
+import { requiredColumns } from './table/columns.ts';
+import { simpleTables } from './table/layout.ts';
+import { explainUnreadLayout } from './unread-layouts.ts';
+
+/** A table gets the first layout that matches. Simple tables come first, because their extra columns may have any name. */
+const layouts: readonly Layout[] = [simpleTables, cmsFiles];
+
+const hasNoHeader = `has no header with the columns ${requiredColumns.join(', ')}.`;
+
+export interface PlanFiles {
+  /** The `Change-Reason` to send with their plans. */
+  readonly reason: string | undefined;
+  /** Reads the files, each time from the beginning. */
+  read(options: ReadOptions): AsyncIterable<Item>;
+}
+
+/**
+ * Opens files with tables, and finds their layouts. Returns undefined for no file, and for a single one that is no
+ * table, such as JSON.
+ *
+ * @throws {ExplainedError} if a file has no known layout, or the files do not belong together
+ */
+export async function openFiles(files: readonly NamedFile[]): Promise<PlanFiles | undefined> {
+  const found = new Map<Layout, Table[]>();
+  const notes: string[] = [];
+  for (const file of files) {
+    const tables = (await findZippedJson(file)) ? undefined : await openTables(file);
+    if (tables === undefined && files.length === 1) return undefined;
+    if (tables === undefined)
+      throw new ExplainedError(`${nameOf(file)} is not a table. Import it by itself.`);
+    const skipped: Table[] = [];
+    for (const table of tables) {
+      const layout = findLayout(table);
+      if (layout === undefined) skipped.push(table);
+      else found.set(layout, [...(found.get(layout) ?? []), table]);
+    }
+    const warnings = skipped.flatMap((table) => [...(table.warnings ?? [])]);
+    if (skipped.length === tables.length)
+      throw new ExplainedError([explainSkipped(nameOf(file), skipped), ...warnings].join(' '));
+    notes.push(...warnings);
+    for (const table of skipped) {
+      // A workbook may have other sheets, such as instructions.
+      const reason =
+        explainUnreadLayout(table) ??
+        (table.sheet === undefined ? (explainQuotedLines(table) ?? hasNoHeader) : undefined);
+      if (reason !== undefined) notes.push(`${nameTable(table)} was skipped. It ${reason}`);
+    }
+  }
+  if (found.size === 0) return undefined;
+  const withPlans = [...found].filter(([layout]) => layout.hasPlans);
+  if (withPlans.length > 1) {
+    const kinds = withPlans.map(([layout, [table]]) => `${table?.file} is ${layout.name}`);
+    throw new ExplainedError(`${kinds.join(', and ')}. Import them separately.`);
+  }
+  return {
+    reason: withPlans[0]?.[0].reason,
+    async *read(options) {
+      for (const text of notes) yield { kind: 'note', text };
+      for (const [layout, tables] of found) {
+        yield* layout.read(tables, options);
+        for (const text of listWarnings(tables)) yield { kind: 'note', text };
+      }
+    },
+  };
+}
+
+function findLayout(table: Table): Layout | undefined {
+  // CMS files have columns for services, too.
+  if (explainUnreadLayout(table) !== undefined) return cmsFiles.matches(table) ? cmsFiles : undefined;
+  return layouts.find((layout) => layout.matches(table));
+}
+
+/** Says why no table of a file can be imported. */
+function explainSkipped(file: string, tables: readonly Table[]): string {
+  for (const table of tables) {
+    const reason = explainUnreadLayout(table) ?? explainQuotedLines(table);
+    if (reason !== undefined) return `${table.file} ${reason}`;
+  }
+  return `${file} ${hasNoHeader}`;
+}

@@ -1,0 +1,26 @@
+import type { Plan } from '../../src/plan/types.ts';
+import type { StoredMarket } from '../rules/checks/benchmark-moves.ts';
+import { type DeclaredPlans, listBenchmarkGroups } from '../rules/rating/declaration.ts';
+import type { MarketName } from './declarations.ts';
+
+export interface MarketReader {
+  /** With its `optionalPlans`. */
+  readDeclaration(market: MarketName): Promise<DeclaredPlans | undefined>;
+  /** Returns those that exist. */
+  readPlans(objectIds: readonly string[]): Promise<readonly Plan[]>;
+}
+
+/** Reads what `findCreditEffect` needs to know about markets. */
+export async function readMarkets(
+  reader: MarketReader,
+  names: readonly Omit<StoredMarket, 'declared' | 'plans'>[],
+): Promise<StoredMarket[]> {
+  const markets: StoredMarket[] = [];
+  for (const name of names) {
+    const declared = (await reader.readDeclaration(name)) ?? {};
+    const groups = [...listBenchmarkGroups(declared), ...(name.redeclared ?? [])];
+    const plans = await reader.readPlans([...new Set(groups.flatMap(({ objectIds }) => objectIds))]);
+    markets.push({ ...name, declared, plans });
+  }
+  return markets;
+}

@@ -1,0 +1,85 @@
+/** Turns the decisions about a plan's variants into one change of the whole plan, and checks it as the plan sheet does. */
+
+import { groupBy } from '../../../src/lib/group-by.ts';
+import { listNewFindings } from '../../rules/checks/check-changes.ts';
+import type { EditFinding } from '../../rules/checks/finding.ts';
+import { type ChangeLine, removed, writeLine } from '../../rules/document/describe.ts';
+import type { Decision, Note } from '../decision.ts';
+import { type CurrentPlans, readVariants } from '../whole-plan.ts';
+import { describeVariant } from './describe-variant.ts';
+import type { VariantChange } from './follow.ts';
+
+export type ReviewStore = CurrentPlans;
+
+/** What the files do with one variant. */
+export interface Decided extends Decision {
+  readonly name: string | undefined;
+}
+
+type InVariants<Item> = Item & { readonly objectIds: readonly string[] };
+
+export interface ReviewedPlan {
+  /** That of one of its variants. */
+  readonly objectId: string;
+  readonly name: string;
+  readonly kind: 'new' | 'changed' | 'deleted' | 'unchanged';
+  /** How many of its variants are written. */
+  readonly writes: number;
+  readonly changes: readonly InVariants<ChangeLine>[];
+  /** Those that the stored plan does not have. */
+  readonly findings: readonly EditFinding[];
+  /** How the plan still differs from the file afterward. */
+  readonly notes: readonly InVariants<Note>[];
+  readonly remarks: readonly InVariants<{ readonly text: string }>[];
+}
+
+/** Returns the review, and the variants to write. */
+export async function reviewPlan(
+  decided: readonly Decided[],
+  store: ReviewStore,
+): Promise<{ readonly plan: ReviewedPlan; readonly written: readonly VariantChange[] }> {
+  const variants = await readVariants(decided, store);
+  const written = variants.filter(({ before, after }) => before !== after);
+  const kind = findKindOfChange(variants, written);
+  const { objectId = '' } = written[0] ?? decided[0] ?? {};
+  const remarks = (each: Decided) => (each.remarks ?? []).map((text) => ({ text }));
+  const plan = {
+    objectId,
+    name: decided.find(({ name }) => name !== undefined)?.name ?? objectId,
+    kind,
+    writes: written.length,
+    changes: kind === 'changed' ? gather(written, describeVariant, writeLine) : [],
+    findings: written.length === 0 ? [] : listNewFindings(variants),
+    notes: gather(decided, listNotes, ({ text }) => text),
+    remarks: written.length === 0 ? [] : gather(decided, remarks, ({ text }) => text),
+  };
+  return { plan, written };
+}
+
+function findKindOfChange(
+  variants: readonly VariantChange[],
+  written: readonly VariantChange[],
+): ReviewedPlan['kind'] {
+  if (written.length === 0) return 'unchanged';
+  if (variants.every(({ before }) => before === undefined)) return 'new';
+  return variants.every(({ after }) => after === undefined) ? 'deleted' : 'changed';
+}
+
+const listNotes = ({ notes, newer = [] }: Decision): Note[] => [
+  ...notes,
+  ...newer.map(({ name, from = 'empty', to }) => ({
+    text: `${name} stays ${from}: it was changed after the export, and the file still ${to === removed ? 'lacks it' : `says ${to}`}`,
+  })),
+];
+
+/** Returns each item once, with the variants that have it. */
+function gather<Variant extends { readonly objectId: string }, Item>(
+  variants: readonly Variant[],
+  list: (variant: Variant) => readonly Item[],
+  toKey: (item: Item) => string,
+): InVariants<Item>[] {
+  const all = variants.flatMap((variant) => list(variant).map((item) => ({ item, id: variant.objectId })));
+  return [...groupBy(all, ({ item }) => toKey(item)).values()].flatMap((group) =>
+    group.slice(0, 1).map(({ item }) => ({ ...item, objectIds: group.map(({ id }) => id).sort() })),
+  );
+}

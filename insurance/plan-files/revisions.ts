@@ -1,0 +1,180 @@
+import { isUndoOf, withoutUndo } from '../../src/client/change-sets/names.ts';
+import { toPlanPath } from '../../src/client/writes/send.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import type { Plan } from '../../src/plan/types.ts';
+import type { components } from '../../src/routes/generated/types.ts';
+
+type Schemas = components['schemas'];
+
+/**
+ * Reads a path of the API. Returns undefined if there is nothing.
+ *
+ * @param changeToken a write that the answer must include; the result is also undefined if the API lags behind it
+ */
+export type ReadApi = (path: string, changeToken?: string) => Promise<unknown>;
+
+/** A plan at its newest revision, and how that revision was made. */
+export interface NewestPlan extends RevisionSummary {
+  readonly plan: Plan;
+}
+
+export type RevisionSummary = Schemas['RevisionSummary'];
+
+/** The `Change-Reason` of an import from CMS files. Later imports recognize it in the history, so it must not change. */
+export const cmsReason = 'Imported from the CMS Public Use Files';
+
+/** The undo of such an import counts, too: it brings back the values of earlier files, and is nobody's edit. */
+export const isCmsImport = ({ statedByClient }: RevisionSummary): boolean =>
+  withoutUndo(statedByClient?.reason ?? '') === cmsReason;
+
+/** The marks that an import puts on its writes. They are stored in the history, so they must not change. */
+export type Mark =
+  /** The plan has nobody's edits, so a later import of CMS files needs no earlier revision. */
+  | 'clean'
+  /** The plan's market was not declared whole before the import, and so is not whole after its undo. */
+  | 'undeclared-market';
+
+export const isClean = (revision: RevisionSummary): boolean =>
+  isCmsImport(revision) && revision.marks?.includes('clean') === true;
+
+/** What an undo without a link has reversed is not looked up. */
+export const isLinkedUndo = ({ base, statedByClient: { reason = '' } = {} }: RevisionSummary): boolean =>
+  base !== undefined && withoutUndo(reason) !== reason;
+
+export const undoes = (undo: RevisionSummary, { statedByClient, revision }: RevisionSummary): boolean =>
+  revision < undo.revision &&
+  isUndoOf(undo.statedByClient?.changeSet ?? '', statedByClient?.changeSet ?? `${revision}`);
+
+/** A copy by `recover` and the undo of a deletion only bring a plan back, with all its edits. */
+export const isCreation = (revision: RevisionSummary): boolean =>
+  revision.operation === 'create' && revision.copyOf === undefined && !isLinkedUndo(revision);
+
+/** Whether a list that begins with this revision lacks no edit. Without a link, nothing shows that it does. */
+export const isBeginning = (revision: RevisionSummary): boolean =>
+  isCreation(revision) || isClean(revision) || revision.base === undefined;
+
+export { toPlanPath };
+
+/** Reads the revisions of stored plans during one import. */
+export class Revisions {
+  readonly #read: ReadApi;
+  #isHistoryBehind = false;
+  /** Up to 1.1.0, the API refuses the parameters for links. */
+  #hasLinks = true;
+
+  constructor(read: ReadApi) {
+    this.#read = read;
+  }
+
+  /** Whether a list of revisions was unavailable. All later lists are then empty. */
+  get isHistoryBehind(): boolean {
+    return this.#isHistoryBehind;
+  }
+
+  /** Returns the plan at a revision, by default the newest; undefined if there is none. */
+  async readPlan(objectId: string, revision?: number): Promise<Plan | undefined> {
+    if (revision === undefined) return (await this.#read(toPlanPath(objectId))) as Plan | undefined;
+    return (await this.#readRevision(objectId, revision))?.plan ?? undefined;
+  }
+
+  /** Reads a plan that exists. */
+  async readNewest(objectId: string, revision: number): Promise<NewestPlan> {
+    const linked = this.#hasLinks
+      ? await this.#readRevision(objectId, revision, '?hasLinks=true')
+      : undefined;
+    const found = linked ?? (await this.#readRevision(objectId, revision));
+    if (found === undefined) return await this.#readUnrecorded(objectId, revision);
+    if (linked === undefined) this.#hasLinks = false;
+    return { ...found, plan: found.plan as Plan };
+  }
+
+  /** Returns who changed a plan last; undefined if that is unknown. An import from CMS files leaves edits in place. */
+  async findEditor(newest: NewestPlan): Promise<string | undefined> {
+    if (isEdit(newest) && !isCmsImport(newest)) return newest.actor;
+    const history = await this.listSinceCreation(newest);
+    const changes = history.filter(isEdit);
+    const edit = changes.findLast((each) => each.operation !== 'create' && !isCmsImport(each));
+    return (edit ?? (history.some(isBeginning) ? (changes.at(-1) ?? newest) : undefined))?.actor;
+  }
+
+  /** Lists revisions, oldest first, from a beginning or a gap. Returns none while the history lags. */
+  async listSinceCreation(newest: NewestPlan): Promise<RevisionSummary[]> {
+    if (isCreation(newest) || isClean(newest) || newest.copyOf === newest.revision) return [newest];
+    const items = await this.#list(newest.plan.objectId, newest.revision);
+    return items.filter(({ revision }) => revision <= newest.revision).reverse();
+  }
+
+  /** Whether it is certain that nobody but `actor` has changed a plan after the revision `since`. */
+  async hasOnlyEditsBy(actor: string, objectId: string, since: number, newest: number): Promise<boolean> {
+    const items = await this.#list(objectId, newest);
+    const at = items.findIndex(({ revision }) => revision === since);
+    const edits = items.slice(0, at).filter(isEdit);
+    return at > 0 && edits.every((edit) => edit.actor === actor);
+  }
+
+  /** If the history has lost a plan's newest revision, the stored plan stands in as a copy of it, by nobody known. */
+  async #readUnrecorded(objectId: string, revision: number): Promise<NewestPlan> {
+    const plan = await this.readPlan(objectId);
+    if (plan === undefined) throw new ExplainedError(`${objectId} just changed. Try again.`);
+    return {
+      revision,
+      copyOf: revision,
+      base: 0,
+      operation: 'replace',
+      at: '',
+      actor: '',
+      _org: plan._org,
+      plan,
+    };
+  }
+
+  async #readRevision(
+    objectId: string,
+    revision: number,
+    query = '',
+  ): Promise<Schemas['Revision'] | undefined> {
+    const path = `${toPlanPath(objectId)}/revisions/${revision}${query}`;
+    return (await this.#read(path)) as Schemas['Revision'] | undefined;
+  }
+
+  /**
+   * Lists revisions, newest first, back to the plan's creation or to a gap. Returns none while the history lags: it could
+   * lack a colleague's change.
+   */
+  async #list(objectId: string, newest: number): Promise<RevisionSummary[]> {
+    const items: RevisionSummary[] = [];
+    const ancestors = this.#hasLinks ? `ancestorsOf=${newest}&hasChangeSets=true` : '';
+    for await (const item of this.#readList(objectId, newest, ancestors)) {
+      items.push(item);
+      if (item.operation !== 'create' || item.copyOf !== undefined || item.revision > newest) continue;
+      if (isLinkedUndo(item)) items.push(...(await this.#listFromDeletion(objectId, item)));
+      break;
+    }
+    return this.#isHistoryBehind ? [] : items;
+  }
+
+  /** The store forgets a deleted plan, so the undo of a deletion may have no link to it. Its change set names it. */
+  async #listFromDeletion(objectId: string, undo: RevisionSummary): Promise<RevisionSummary[]> {
+    for await (const item of this.#readList(objectId, undo.revision, 'hasChangeSets=true'))
+      if (item.operation === 'delete' && undoes(undo, item)) return await this.#list(objectId, item.revision);
+    return [];
+  }
+
+  async *#readList(objectId: string, newest: number, parameters: string): AsyncGenerator<RevisionSummary> {
+    const query = new URLSearchParams(parameters);
+    query.set('limit', '100');
+    while (!this.#isHistoryBehind) {
+      const path = `${toPlanPath(objectId)}/revisions?${query}`;
+      const page = (await this.#read(path, String(newest))) as Schemas['RevisionPage'] | undefined;
+      // Waits only once per import. Waiting for each further plan would take too long.
+      if (page === undefined) this.#isHistoryBehind = true;
+      yield* page?.items ?? [];
+      if (page?.cursor === undefined) return;
+      query.set('cursor', page.cursor);
+    }
+  }
+}
+
+/** A repair or a copy is not an edit: Planbase itself rewrites the same plan. */
+const isEdit = ({ operation, copyOf }: RevisionSummary): boolean =>
+  operation !== 'repair' && copyOf === undefined;

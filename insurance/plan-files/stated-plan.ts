@@ -1,0 +1,120 @@
+/** What the files of any layout state about a plan, and how that is merged with a stored one. */
+
+import { findCopayAfter, mergePlans } from '../../src/plan/document/merge.ts';
+import type { Plan, Premium } from '../../src/plan/types.ts';
+import { doubtDeductible } from '../rules/document/implausible.ts';
+import type { RatedPlan } from '../rules/document/match-rates.ts';
+import type { MergeRules, RateFault } from '../rules/document/stated-rates.ts';
+import type { Place, UnreadableCell } from '../sheets/row.ts';
+
+export interface StatedPlan {
+  /** Its id at the insurer. */
+  readonly id: string;
+  readonly planYear: string;
+  readonly objectId: string;
+  /** The revision of which the file is an edited copy. */
+  readonly revision?: number | undefined;
+  /** Whether it comes from CMS. Such files know nothing of the edits that people have made since the last import. */
+  readonly isPublished?: boolean;
+  /** The plan exactly as JSON has it, in place of `values` and `rates`. */
+  readonly whole?: Plan;
+  /** Reads all but the rates. Absent if the files have only rates, so that the plan must be stored already. */
+  readonly values?: (stored: Plan | undefined) => StatedValues;
+  /** Absent if the files have no rates. */
+  readonly rates?: ChangeRates | undefined;
+}
+
+export interface StatedValues {
+  /** Undefined if a required value is missing. */
+  readonly plan: Plan | undefined;
+  /** The part of the stored plan that such files replace. The rest is kept. */
+  readonly replaced: Plan | undefined;
+  /** Cells that could not be used. */
+  readonly cells: readonly UnreadableCell[];
+  findPlace(column: string): Place | undefined;
+}
+
+/** Returns a plan's rates after an import. */
+export type ChangeRates = (
+  plan: RatedPlan,
+  rules: MergeRules,
+) => Omit<MergedPlan, 'plan'> & { readonly premiums: Premium[] };
+
+export interface MergedPlan {
+  /** Undefined if a required value is missing. */
+  readonly plan: Plan | undefined;
+  /** Cells that could not be used. */
+  readonly cells: readonly UnreadableCell[];
+  /** Names of the stored plan's benefits and rates that stay although the files lack them. */
+  readonly missing: readonly string[];
+  /** What happens to the plan beyond what its own rows say. */
+  readonly notes?: readonly string[];
+}
+
+/** Returns the plan that files state: alone, or on top of a stored one. Implausible values count as unreadable. */
+export function mergeStated(
+  stated: StatedPlan,
+  stored?: Plan,
+  options: Partial<MergeRules> = {},
+): MergedPlan {
+  if (stated.whole !== undefined) return { plan: stated.whole, cells: [], missing: [] };
+  const { isWhole = false, isConfirmed = false } = options;
+  const rules = { isWhole, isConfirmed, removesMissing: isWhole || options.removesMissing === true };
+  const values = stated.values?.(stored);
+  const cells = [...(values?.cells ?? [])];
+  const { plan, missing } =
+    values === undefined ? { plan: stored, missing: [] } : mergeValues(values, stored, rules);
+  if (plan === undefined) return { plan, cells, missing };
+  const doubts = values === undefined || isConfirmed ? [] : doubtCosts(stated.id, values, plan, stored);
+  if (doubts.length > 0) return { plan: undefined, cells: [...cells, ...doubts], missing: [] };
+  if (stated.rates === undefined) return { plan, cells, missing };
+  const { premiums, ...rates } = stated.rates(plan, rules);
+  const { premiums: before, ...unrated } = plan;
+  return {
+    plan: premiums.length > 0 || (before !== undefined && !isWhole) ? { ...plan, premiums } : unrated,
+    cells: [...cells, ...rates.cells],
+    missing: [...missing, ...rates.missing],
+    notes: rates.notes ?? [],
+  };
+}
+
+function mergeValues(
+  { plan, replaced }: StatedValues,
+  stored: Plan | undefined,
+  { removesMissing }: MergeRules,
+): Omit<MergedPlan, 'cells'> {
+  if (plan === undefined || stored === undefined) return { plan, missing: [] };
+  const { benefits = [] } = plan;
+  // If the files have no benefits at all, none counts as missing.
+  const mayLack = !removesMissing && replaced?.benefits?.length !== 0;
+  const missing = ((mayLack && stored.benefits) || []).filter(
+    ({ code, name }) => !benefits.some((each) => each.code === code || each.name === name),
+  );
+  const all = [...benefits, ...missing].sort((a, b) => ((a.code ?? '') < (b.code ?? '') ? -1 : 1));
+  const whole = { ...plan, benefits: all };
+  const merged = mergePlans(replaced ?? whole, stored, whole).plan;
+  const planCostShares = { ...merged.planCostShares, copay: findCopayAfter(stored, merged) };
+  return { plan: { ...merged, planCostShares }, missing: missing.map(({ name }) => name) };
+}
+
+/** Treats a deductible above the out-of-pocket maximum as unreadable. A plan needs one, so there is then no plan. */
+function doubtCosts(
+  id: string,
+  values: StatedValues,
+  plan: Plan,
+  stored: Plan | undefined,
+): UnreadableCell[] {
+  return (['deductible', 'familyDeductible'] as const).flatMap((column) => {
+    const problem = doubtDeductible(column, plan, stored);
+    const place = values.findPlace(column);
+    if (problem === undefined || place === undefined) return [];
+    const value = String(plan.planCostShares[column]);
+    return toFaultCell(place, id, { column, value, problem, isImplausible: true });
+  });
+}
+
+export function toFaultCell(place: Place, plan: string, fault: RateFault): UnreadableCell {
+  const { column, value, problem, isImplausible } = fault;
+  if (isImplausible === undefined) return { ...place, column, value, plan, problem };
+  return { ...place, column, value, plan, problem: `${problem}. Correct or confirm it`, isImplausible };
+}

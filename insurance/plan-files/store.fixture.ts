@@ -1,0 +1,136 @@
+import { canonical } from '../../src/lib/json/canonical.ts';
+import { describe } from '../sheets/unreadable.ts';
+import { isWritten } from './decision.ts';
+import { isFromCms } from './imported-plan.ts';
+import { openFiles } from './layouts.ts';
+import { Revisions } from './revisions.ts';
+import { readSteps } from './steps.ts';
+
+/** Carries out the steps of imports in memory. */
+export class MemoryStore {
+  /** By plan, oldest first. */
+  #history = new Map();
+  /** Tables accept only revisions that could be timestamps. */
+  #revision = 1e15;
+  /** By state and year. */
+  markets = {};
+  isHistoryBehind = false;
+  /** False for a store of 1.1.0. */
+  hasLinks = true;
+
+  /** By id, without organization and year. */
+  get plans() {
+    return Object.fromEntries(this.#list().map((plan) => [plan.objectId.split(':')[1], plan]));
+  }
+
+  /** All that quotes, ICHRAs and positions are calculated from. */
+  get contents() {
+    return {
+      plans: this.#list().toSorted((a, b) => (a.objectId < b.objectId ? -1 : 1)),
+      markets: this.markets,
+    };
+  }
+
+  #list = () => [...this.#history.values()].flatMap((revisions) => revisions.at(-1).plan ?? []);
+
+  write(objectId, plan, { actor = 'me', reason, changeSet, operation, marks } = {}) {
+    const revisions = this.#history.get(objectId) ?? [];
+    operation ??= plan === undefined ? 'delete' : revisions.at(-1)?.plan ? 'replace' : 'create';
+    const stored = plan && JSON.parse(canonical(plan));
+    const revision = {
+      revision: ++this.#revision,
+      operation,
+      actor,
+      statedByClient: { reason, changeSet },
+      ...(this.hasLinks && { base: revisions.at(-1)?.revision ?? 0, marks }),
+      plan: stored,
+    };
+    this.#history.set(objectId, [...revisions, revision]);
+  }
+
+  /** Leaves each plan only its newest revision. */
+  erase() {
+    for (const revisions of this.#history.values()) revisions.splice(0, revisions.length - 1);
+  }
+
+  edit(id, change, how) {
+    const plan = structuredClone(this.plans[id]);
+    change(plan);
+    this.write(plan.objectId, plan, how);
+  }
+
+  /**
+   * Returns what the import says, and the kinds of its decisions.
+   *
+   * @param maxWrites after so many, it is interrupted
+   */
+  async import(
+    texts,
+    { scope = 'listed', states, replaces = true, maxWrites = Infinity, changeSet, ...given } = {},
+  ) {
+    const files = await openFiles(Object.entries(texts).map(([name, text]) => new File([text], name)));
+    const rules = { subject: 'me', overwrites: false, removesMissing: false, ...given };
+    const options = { org: 'a', scope, states, isConfirmed: false, stored: this.open() };
+    const result = { said: [], kinds: [] };
+    for await (const step of readSteps(files, { ...options, rules: replaces ? rules : undefined })) {
+      const { text, declaration, decision } = step;
+      if (text !== undefined && !/^Premiums:|^TX \d+: it |only a few ages/.test(text)) result.said.push(text);
+      if (step.cell !== undefined) result.said.push(describe(step.cell));
+      result.said.push(...(step.details ?? step.outliers ?? []));
+      if (declaration !== undefined) {
+        const name = `${declaration.market.state} ${declaration.market.planYear}`;
+        this.markets[name] = { ...this.markets[name], ...declaration.body };
+      }
+      if (decision === undefined) continue;
+      result.kinds.push(decision.kind);
+      result.said.push(...decision.notes.map(({ text }) => text));
+      if (!isWritten(decision)) continue;
+      // The API keeps a stored plan unless it is told which revision to replace.
+      if (decision.revision === undefined && this.#history.get(decision.objectId)?.at(-1).plan) continue;
+      if (maxWrites-- === 0) break;
+      this.write(decision.objectId, decision.plan, {
+        actor: rules.subject,
+        reason: files.reason,
+        changeSet,
+        marks: decision.marks,
+      });
+    }
+    return result;
+  }
+
+  open() {
+    const revisions = new Revisions(async (path) => {
+      const [, id, list, revision] = /^\/v1\/plans\/([^/]+)(\/revisions)?(?:\/(\d+))?/.exec(path);
+      const all = this.#history.get(decodeURIComponent(id)) ?? [];
+      const query = new URLSearchParams(path.split('?')[1]);
+      if (!this.hasLinks && (query.has('hasLinks') || query.has('ancestorsOf'))) return undefined;
+      if (list === undefined) return all.at(-1)?.plan;
+      if (revision !== undefined) return all.find((each) => each.revision === Number(revision));
+      const items = all.filter((each) => each.revision <= (query.get('ancestorsOf') ?? Infinity)).reverse();
+      return this.isHistoryBehind ? undefined : { items };
+    });
+    return {
+      revisions,
+      isReadable: async () => true,
+      findAny: async () => undefined,
+      list: this.#list,
+      readCurrent: async (objectId) => {
+        const newest = this.#history.get(objectId)?.at(-1);
+        return newest?.plan && newest;
+      },
+      find: async (objectId, plan) => {
+        const { revision, plan: stored } = this.#history.get(objectId)?.at(-1) ?? {};
+        return stored && { revision, isSame: plan !== undefined && canonical(plan) === canonical(stored) };
+      },
+      readDeclaration: async ({ state, planYear }) => this.markets[`${state} ${planYear}`] ?? {},
+      listPlans: async (state, planYear) =>
+        this.#list()
+          .filter((plan) => plan.state === state && plan.planYear === (planYear ?? plan.planYear))
+          .map(({ objectId }) => objectId),
+      listCmsPlans: async (state, planYear) =>
+        this.#list()
+          .filter((plan) => plan.state === state && plan.planYear === planYear && isFromCms(plan))
+          .map(({ objectId }) => objectId),
+    };
+  }
+}

@@ -1,0 +1,143 @@
+import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import type { Plan } from '../../../src/plan/types.ts';
+import { nameRates } from '../../rules/document/rate-periods.ts';
+import { toCsv } from '../../sheets/csv.ts';
+import type { SheetCell } from '../../sheets/sheet.ts';
+import { writeWorkbook } from '../../sheets/write-workbook.ts';
+import { knownColumns, requiredColumns, sortLike } from './columns.ts';
+import { type Cells, toFormerRows, toRows, toText } from './plan-rows.ts';
+import { premiumColumns, rateColumns, rateWords, toPremiumRows } from './premium-rows.ts';
+import { toTablePlan } from './table-plan.ts';
+
+/** A plan, and the revision that the table will be a copy of. */
+export interface PlanAtRevision {
+  readonly plan: Plan;
+  readonly revision?: number | undefined;
+}
+
+const maxXlsxRows = 1_048_576;
+
+/** One of the two tables of an export. */
+interface Sheet {
+  readonly name: string;
+  readonly toRows: (plan: Plan, revision?: number) => readonly Cells[];
+  /** The columns that any plan uses. */
+  readonly columns: Set<string>;
+  /** Every column that there may be, in the order of the header. */
+  readonly order: readonly string[];
+  /** The values for cells that a row leaves empty. */
+  readonly defaults: Cells;
+  rows: number;
+}
+
+/** Reads the same plans as were passed to `add`, from the beginning on each call. */
+type ReadPlansAgain = () => AsyncIterable<PlanAtRevision> | Iterable<PlanAtRevision>;
+
+/**
+ * Tables of plans as an import reads them: one with a row for each benefit, and one with a row for each rating area.
+ * Columns are added first and plans written later, so only xlsx keeps the table in memory.
+ */
+export class PlanTable {
+  readonly #plans: Sheet = {
+    name: 'Plans',
+    toRows,
+    columns: new Set(requiredColumns),
+    order: knownColumns,
+    defaults: {},
+    rows: 0,
+  };
+  readonly #premiums: Sheet = {
+    name: 'Premiums',
+    toRows: toPremiumRows,
+    columns: new Set(),
+    order: premiumColumns,
+    defaults: Object.fromEntries(rateColumns.map((name) => [name, rateWords.none])),
+    rows: 0,
+  };
+  #org: string | undefined;
+
+  /** Adds the columns of a plan. Returns why it does not fit into a table; undefined if it does. */
+  add({ plan, revision }: PlanAtRevision): string | undefined {
+    this.#org ??= plan._org;
+    if (plan._org !== this.#org)
+      return `it belongs to ${plan._org}. Export each organization to a separate file`;
+    const loss = findLoss(plan);
+    if (loss !== undefined) return loss;
+    for (const sheet of [this.#plans, this.#premiums]) {
+      const rows = sheet.toRows(plan, revision);
+      for (const name of rows.flatMap(Object.keys)) sheet.columns.add(name);
+      sheet.rows += rows.length;
+    }
+    return undefined;
+  }
+
+  get hasPremiums(): boolean {
+    return this.#premiums.rows > 0;
+  }
+
+  /** Returns an xlsx file with a sheet for each table. */
+  async toWorkbook(readPlans: ReadPlansAgain): Promise<Blob> {
+    const sheets = [this.#plans, ...(this.hasPremiums ? [this.#premiums] : [])];
+    if (sheets.some(({ rows }) => rows >= maxXlsxRows))
+      throw new ExplainedError(
+        `An xlsx file has at most ${maxXlsxRows} rows. Export fewer plans, or a .csv file.`,
+      );
+    const written = sheets.map(async ({ name, columns, order, defaults, toRows }) => {
+      const header = sortLike(order, columns);
+      const rows: SheetCell[][] = [];
+      for await (const { plan, revision } of readPlans()) {
+        for (const row of toRows(plan, revision))
+          rows.push(header.map((column) => row[column] ?? defaults[column]));
+      }
+      return { name, columns: header.map((title) => ({ title })), rows };
+    });
+    return await writeWorkbook(await Promise.all(written));
+  }
+
+  /** Yields one of the tables as CSV. */
+  async *toCsv(table: 'plans' | 'premiums', readPlans: ReadPlansAgain): AsyncGenerator<string> {
+    const { columns, order, defaults, toRows } = table === 'plans' ? this.#plans : this.#premiums;
+    const header = sortLike(order, columns);
+    // Without the byte order mark, Excel reads UTF-8 as another encoding.
+    yield `\uFEFF${toCsv(header)}`;
+    for await (const { plan, revision } of readPlans()) {
+      const rows = toRows(plan, revision).map((row) =>
+        toCsv(header.map((name) => toText(row[name] ?? defaults[name]))),
+      );
+      yield rows.join('');
+    }
+  }
+}
+
+/**
+ * Returns why an import of these rows would not give the plan again; undefined if it would. A price may be worded
+ * differently: with another `text`, or as a copay of 0 instead of a coinsurance of 0.
+ */
+function findLoss({ premiums = [], ...plan }: Plan): string | undefined {
+  const periods = premiums.map(nameRates);
+  const repeated = periods.find((name, at) => periods.indexOf(name) !== at);
+  if (repeated !== undefined) return `it has two premiums for ${repeated}`;
+  const unreadable: string[] = [];
+  const rows = toFormerRows(plan).map((row) => ({ ...row, place: { file: '', row: 1 } }));
+  const read = toTablePlan(rows, plan._org, ({ column }) => unreadable.push(column));
+  return read === undefined ? `it has no ${unreadable[0]}` : findChange(plan, read);
+}
+
+/** Describes the first difference between two values. */
+function findChange(from: unknown, to: unknown, path = ''): string | undefined {
+  if (!isObject(from) || !isObject(to)) {
+    return from === to ? undefined : `${path} would be ${JSON.stringify(to)?.slice(0, 80) ?? 'lost'}`;
+  }
+  for (const name of new Set([...Object.keys(from), ...Object.keys(to)])) {
+    const isPrice = path.startsWith('/benefits/') && ('copay' in to || 'coinsurance' in to);
+    const isZero = ['copay', 'coinsurance'].includes(name) && !from[name] && !to[name];
+    if (isPrice && (name === 'text' || isZero)) continue;
+    const change = findChange(from[name], to[name], `${path}/${name}`);
+    if (change !== undefined) return change;
+  }
+  return undefined;
+}
+
+function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null;
+}

@@ -1,0 +1,175 @@
+/** The words for a change, in the command, the review of files, and a plan's history. */
+
+import { groupBy } from '../../../src/lib/group-by.ts';
+import { isObject, type Json } from '../../../src/lib/json/value.ts';
+import { type Difference, findDifference, type ValueChange } from '../../../src/plan/document/difference.ts';
+import { findHighestCopay } from '../../../src/plan/document/merge.ts';
+import { escapeStep } from '../../../src/plan/document/tree.ts';
+import type { Plan } from '../../../src/plan/types.ts';
+import { type Price, toMoney, toPrice } from '../care/cost-sharing.ts';
+
+/** A change as people would say it: `Primary care visit: $30 copay → $35 copay`. */
+export interface ChangeLine {
+  readonly name: string;
+  /** Absent if the value is new. */
+  readonly from?: string;
+  /** Absent if the line has only a name. */
+  readonly to?: string;
+}
+
+/** A change as `findDifference` or the API gives it. */
+export type Change = { readonly path: string; readonly from?: unknown; readonly to?: unknown };
+
+export const removed = 'removed';
+
+export function writeLine({ name, from, to }: ChangeLine): string {
+  if (to === undefined) return name;
+  return from === undefined ? `${name}: ${to}` : `${name}: ${from} → ${to}`;
+}
+
+/** Finds the values that differ between two plans, without those that follow from others. */
+export function findChanges(from: Plan, to: Plan): Difference {
+  const { changes, isComplete } = findDifference(from, to);
+  const followsBenefits = [from, to].every((plan) => plan.planCostShares.copay === findHighestCopay(plan));
+  const isDerived = ({ path }: ValueChange) => followsBenefits && path === '/planCostShares/copay';
+  return { changes: changes.filter((change) => !isDerived(change)), isComplete };
+}
+
+/** Says how two plans differ. */
+export function describeChanges(from: Plan, to: Plan): ChangeLine[] {
+  const { changes, isComplete } = findChanges(from, to);
+  if (changes.length === 0) return [{ name: 'Only IDs or list order' }];
+  const [lines = []] = describeRevisions(to, [changes]);
+  return isComplete ? lines : [...lines, { name: 'And more' }];
+}
+
+/** A benefit or one of its network tiers, or one of the properties that together make its price. */
+const pricePath =
+  /^(\/benefits\/[^/]+(?:\/otherTiers\/[^/]+)?)(?:\/(?:covered|copay|coinsurance|per|deductibleApplies|text))?$/;
+
+/**
+ * Says what revisions have changed.
+ *
+ * @param plan the plan after the first of them
+ * @param revisions the changes of each, the newest first
+ */
+export function describeRevisions(plan: Plan, revisions: readonly (readonly Change[])[]): ChangeLine[][] {
+  const services = listServiceNames(plan);
+  /** Each as it was after the revision that is being described. */
+  const prices = listPrices(plan);
+  const describeGroup = (path: string, changes: readonly Change[]): ChangeLine[] => {
+    const each = () => changes.flatMap((change) => describeValue(change, services));
+    if (!pricePath.test(path)) return each();
+    const before = readPrice(path, changes, 'from', prices.get(path));
+    const after = readPrice(path, changes, 'to', prices.get(path));
+    prices.set(path, before);
+    const name = before?.name ?? after?.name ?? describePlace(path, services);
+    const line = toLine(name, before && toPrice(before), after && toPrice(after));
+    return line.from === line.to ? each() : [line];
+  };
+  return revisions.map((changes) => {
+    const groups = groupBy(changes, ({ path }) => pricePath.exec(path)?.[1] ?? path);
+    return [...groups].flatMap(([path, group]) => describeGroup(path, group));
+  });
+}
+
+const toLine = (name: string, from: string | undefined, to = removed): ChangeLine =>
+  from === undefined ? { name, to } : { name, from, to };
+
+type NamedPrice = Price & { readonly name?: string };
+
+function listPrices({ benefits = [] }: Plan): Map<string, NamedPrice | undefined> {
+  const prices = new Map<string, NamedPrice | undefined>();
+  for (const benefit of benefits) {
+    const path = `/benefits/${escapeStep(benefit.code ?? benefit.objectId)}`;
+    prices.set(path, benefit);
+    for (const tier of benefit.otherTiers ?? [])
+      prices.set(`${path}/otherTiers/${escapeStep(tier.tier)}`, tier);
+  }
+  return prices;
+}
+
+/** Returns the price on one side of the changes; undefined if that side lacks the benefit or tier. */
+function readPrice(
+  path: string,
+  changes: readonly Change[],
+  side: 'from' | 'to',
+  others: NamedPrice | undefined,
+): NamedPrice | undefined {
+  const whole = changes.find((change) => change.path === path);
+  // The value at the path of a benefit or tier has the properties of its price.
+  if (whole !== undefined) return whole[side] as NamedPrice | undefined;
+  const properties = changes.map((change) => [change.path.slice(path.length + 1), change[side]]);
+  return { ...others, ...Object.fromEntries(properties) };
+}
+
+/** The names of a plan's services, by their step in a path. */
+function listServiceNames({ benefits = [], linkedPlanServices }: Plan): ReadonlyMap<string, string> {
+  const names = new Map<string, string>();
+  for (const { code, objectId, name } of benefits) names.set(escapeStep(code ?? objectId), name);
+  for (const { objectId, linkedService } of linkedPlanServices)
+    names.set(escapeStep(objectId), linkedService.name);
+  return names;
+}
+
+/** Lists each value of an added rating area, so that a typo is seen. */
+function describeValue({ path, from, to }: Change, services: ReadonlyMap<string, string>): ChangeLine[] {
+  const name = describePlace(path, services);
+  if (path.startsWith('/premiums/') && to === undefined && isObject(from as Json))
+    return [{ name, to: removed }];
+  if (path.startsWith('/premiums/') && from === undefined && isObject(to as Json)) {
+    return Object.entries(to as object)
+      .filter(([key]) => key !== 'ratingArea')
+      .flatMap(([key, value]) => describeValue({ path: `${path}/${key}`, to: value }, services));
+  }
+  const show = (value: unknown) => (value === undefined ? undefined : writeValue(path, value));
+  return [toLine(name, show(from), show(to))];
+}
+
+/** Steps that only hold others. */
+const containers = new Set(['planCostShares', 'otherTiers', 'planserviceCostShares', 'linkedService']);
+
+/** Names a path: `Specialist visit, out of network, copay`, or `Rating area 10, age 40`. */
+export function describePlace(path: string, services: ReadonlyMap<string, string>): string {
+  const [first = '', key = '', ...rest] = path.slice(1).split('/');
+  const list = (steps: readonly string[]) => steps.filter((step) => !containers.has(step)).map(toWords);
+  let parts = list([first, key, ...rest]);
+  if (first === 'premiums' && key !== '')
+    parts = [`rating area ${key.replace(' ', ' from ')}`, list(rest).join(' ')];
+  if ((first === 'benefits' || first === 'linkedPlanServices') && key !== '')
+    parts = [services.get(key) ?? toWords(key), ...list(rest)];
+  const text = parts.filter(Boolean).join(', ');
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+const terms = new Map([
+  ['planName', 'name'],
+  ['issuer', 'insurer'],
+  ['outOfPocketLimit', 'out-of-pocket maximum'],
+  ['familyOutOfPocketLimit', 'family out-of-pocket maximum'],
+  ['familyOutOfPocketLimitPerPerson', 'family out-of-pocket maximum per person'],
+  ['isExcludedFromOutOfPocketLimit', 'excluded from the out-of-pocket maximum'],
+  ['ehbShare', 'EHB share'],
+  ['prices', 'age'],
+  ['tobaccoPrices', 'tobacco rate at age'],
+]);
+
+/** `familyDeductible` is shown as `family deductible`. */
+function toWords(step: string): string {
+  const name = step.replaceAll('~1', '/').replaceAll('~0', '~');
+  const words = name.replaceAll(/([a-z])([A-Z])/g, '$1 $2').replaceAll('-', ' ');
+  return terms.get(name) ?? words.toLowerCase();
+}
+
+const sharePath = /\/(coinsurance|ehbShare)$/;
+const moneyPath = /(copay|deductible|limit|cost|PerPerson|maxCoinsurance|prices\/[^/]+)$/i;
+const maxJsonLength = 100;
+
+function writeValue(path: string, value: unknown): string {
+  if (typeof value === 'number' && sharePath.test(path)) return `${Number((value * 100).toFixed(6))}%`;
+  if (typeof value === 'number' && moneyPath.test(path)) return toMoney(value);
+  if (typeof value !== 'object') return String(value);
+  if (Array.isArray(value) && value.every((item) => typeof item !== 'object')) return value.join(', ');
+  const text = JSON.stringify(value);
+  return text.length > maxJsonLength ? `${text.slice(0, maxJsonLength)} …` : text;
+}

@@ -1,0 +1,45 @@
+/** Who in a renewing household is 65 by the end of the plan year, and when their Medicare can start. */
+
+import type { QuotePerson } from '../../../src/plan/types.ts';
+import { needsCoverage } from '../subsidy/applicants.ts';
+import { medicareAge } from '../subsidy/programs.ts';
+
+export interface NewToMedicare {
+  /** Their index in the request's `people`. */
+  readonly person: number;
+  readonly age: number;
+  /** Whether Medicare can have started by January 1 of the plan year. */
+  readonly isDue: boolean;
+  /** With a date of birth: the first day of Medicare, and the first and last day to sign up. Such as `2027-06-01`. */
+  readonly dates?: { readonly start: string; readonly signUpFrom: string; readonly signUpTo: string };
+}
+
+/**
+ * Medicare can start in the month of the 65th birthday, or a month earlier for someone born on the first. The Initial
+ * Enrollment Period is that month and the three on either side.
+ */
+export function findMedicareDates(birthDate: string): NonNullable<NewToMedicare['dates']> {
+  const [year = 0, month = 0, day] = birthDate.split('-').map(Number);
+  const startMonth = month - (day === 1 ? 2 : 1);
+  const toDay = (monthsLater: number, dayOfMonth: number) =>
+    new Date(Date.UTC(year + medicareAge, startMonth + monthsLater, dayOfMonth)).toISOString().slice(0, 10);
+  return { start: toDay(0, 1), signUpFrom: toDay(-3, 1), signUpTo: toDay(4, 0) };
+}
+
+/** Leaves out whoever is 65 and has said that they get no Medicare, or had it last year already. */
+export function listNewToMedicare(
+  people: readonly QuotePerson[],
+  planYear: number,
+  birthDates: readonly (string | undefined)[],
+): NewToMedicare[] {
+  return people.flatMap((each, person) => {
+    const { age, program } = each;
+    const isSettled =
+      program !== undefined && (age > medicareAge || (age === medicareAge && program !== 'medicare'));
+    if (age < medicareAge - 1 || isSettled || !needsCoverage(each)) return [];
+    const birthDate = birthDates[person];
+    if (birthDate === undefined) return { person, age, isDue: age >= medicareAge };
+    const dates = findMedicareDates(birthDate);
+    return { person, age, isDue: dates.start <= `${planYear}-01-01`, dates };
+  });
+}

@@ -1,0 +1,97 @@
+import { CsvError, type Options, type Parser, parse } from 'csv-parse';
+import { type Chunks, requireUtf8, toUtf8 } from '../../src/client/files/decode.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { splitRegularCsv } from './regular-csv.ts';
+import type { Cell } from './row.ts';
+
+/** Without `record_delimiter`, every line would have to end like the first. */
+const csvFormat = {
+  relax_column_count: true,
+  // An unclosed quote would otherwise swallow the rest of the file.
+  max_record_size: 2 ** 20,
+  // A name may contain an inch sign.
+  relax_quotes: true,
+  record_delimiter: ['\r\n', '\n', '\r'],
+} satisfies Options;
+
+/**
+ * Parses the records of a CSV file.
+ *
+ * @throws {ExplainedError} while they are read, if the file is not in UTF-8 or has an unclosed quote
+ */
+export async function* parseCsv(
+  read: () => Chunks,
+  delimiter: string,
+): AsyncGenerator<Cell[][], void, undefined> {
+  let count = 0;
+  for await (const records of splitRegularCsv(toUtf8(read()), delimiter)) {
+    // The library starts at the beginning, so that its messages have the right line.
+    if (records === 'irregular') return yield* parseAnyCsv(read(), delimiter, count);
+    count += records.length;
+    yield records.map((record) => record.map(toCell));
+  }
+}
+
+/** Like `parseCsv`, but always with the library. Leaves out the first `skipped` records. */
+export async function* parseAnyCsv(
+  source: Chunks,
+  delimiter: string,
+  skipped = 0,
+): AsyncGenerator<Cell[][], void, undefined> {
+  let records: Cell[][] = [];
+  let count = 0;
+  const parser = parse({ ...csvFormat, delimiter });
+  parser.on('data', (record: string[]) => {
+    expectLength(parser, record.length);
+    if (++count > skipped) records.push(record.map(toCell));
+  });
+  const ended = new Promise<void>((resolve, reject) => parser.on('end', resolve).on('error', reject));
+  const write = (text: string) => new Promise<unknown>((resolve) => parser.write(text, resolve));
+  try {
+    for await (const text of requireUtf8(toUtf8(source))) {
+      await Promise.race([write(text), ended]);
+      yield records;
+      records = [];
+    }
+    parser.end();
+    await ended;
+    yield records;
+  } catch (error) {
+    if (!(error instanceof CsvError)) throw error;
+    throw new ExplainedError(
+      `The table cannot be read: ${error.message}. Save it again as CSV in a spreadsheet.`,
+      { cause: error },
+    );
+  }
+}
+
+/**
+ * csv-parse builds and discards an error for each record that is not as long as the first, which triples its time. That
+ * is every record below a title, and in CMS files whose rows end with a comma. It has no option for this.
+ */
+function expectLength(parser: Parser, length: number): void {
+  Object.assign(Reflect.get(parser, 'state'), { expectedRecordLength: length });
+}
+
+function toCell(text: string): Cell {
+  // Most cells can skip both patterns, which matters with millions of them.
+  if (text[0] !== "'" && !text.includes('#')) return text;
+  if (/^#(?:N\/A|REF!|VALUE!|DIV\/0!|NAME\?|NUM!|NULL!|SPILL!|CALC!)$/.test(text.trim()))
+    return { kind: 'fault', text };
+  return isProtected(text) ? text.slice(1) : text;
+}
+
+/**
+ * Whether the import removes the first character. A spreadsheet would run a text that begins with one of these, or keep
+ * the apostrophe of `'=` for itself.
+ */
+const isProtected = (cell: string): boolean => /^'+[=+\-@\t\r]/.test(cell);
+
+/** Writes a row so that a spreadsheet takes every text as text. */
+export function toCsv(cells: readonly string[]): string {
+  const written = cells.map((cell) => {
+    const text = isProtected(`'${cell}`) ? `'${cell}` : cell;
+    return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  });
+  return `${written.join(',')}\r\n`;
+}

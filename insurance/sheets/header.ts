@@ -1,0 +1,114 @@
+/** Finds the header of a table, and reads the rows below it. */
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { type IsHeader, JoinedTables } from './joined-tables.ts';
+import { type Notation, NotationFinder } from './notation.ts';
+import { type Cell, nameTable, type TableRow, textOf } from './row.ts';
+import { checkHeader, QuoteCheck, type QuoteFinding } from './stray-quotes.ts';
+import type { Table } from './table.ts';
+
+export interface Header {
+  /** As a spreadsheet counts, from 1. */
+  readonly row: number;
+  /** The trimmed text of its cells. */
+  readonly texts: readonly string[];
+  /** The same for the row above, which may have group headings. */
+  readonly above: readonly string[];
+}
+
+export { squash } from './squash.ts';
+
+/**
+ * Returns the first row with the most known column names; undefined if none has two. Titles and group headings above
+ * it may have some known names, too.
+ */
+export function findHeader(table: Table, isKnown: (name: string) => boolean): Header | undefined {
+  const rows = table.beginning.map((cells) => cells.map(textOf));
+  // A merged heading repeats its text.
+  const counts = rows.map((texts) => new Set(texts.filter(isKnown)).size);
+  const most = Math.max(2, ...counts);
+  const at = counts.indexOf(most);
+  const texts = rows[at];
+  return texts && { row: at + 1, texts, above: rows[at - 1] ?? [] };
+}
+
+/** Where the cells of a table are, and how they are written. */
+export interface Frame {
+  /** The row of the header. */
+  readonly row: number;
+  readonly columns: ReadonlyMap<string, number>;
+  readonly notation?: Notation;
+  /** Recognizes a further header with other columns, at which the table is refused. */
+  readonly isHeader?: IsHeader;
+  /** Gets the row of each further header with the same columns, which is skipped. */
+  readonly onRepeatedHeader?: (row: number) => void;
+}
+
+const isBlank = (cell: Cell): boolean => textOf(cell) === '';
+
+/**
+ * Yields the rows below the header, except blank ones.
+ *
+ * @throws {ExplainedError} if a quotation mark has swallowed rows, or a table with other columns follows
+ */
+export async function* readRows(table: Table, frame: Frame): AsyncGenerator<TableRow, void, undefined> {
+  for await (const rows of readBatches(table, frame)) yield* rows;
+}
+
+/** Like `readRows`, but many rows at a time: millions of awaits would take seconds. */
+export async function* readBatches(table: Table, frame: Frame): AsyncGenerator<TableRow[], void, undefined> {
+  const { file, sheet, delimiter } = table;
+  const { columns, notation } = frame;
+  const header = table.beginning[frame.row - 1] ?? [];
+  const quotes = delimiter === undefined ? undefined : new QuoteCheck(header, delimiter);
+  const inHeader = checkHeader(table, frame.row);
+  if (inHeader !== undefined) report(table, frame.row, inHeader);
+  const joined = new JoinedTables(header, frame.isHeader);
+  let row = 0;
+  for await (const batch of table.batches()) {
+    const rows: TableRow[] = [];
+    for (const written of batch) {
+      row++;
+      if (row <= frame.row || written.every(isBlank)) continue;
+      const finding = quotes?.check(written);
+      if (finding !== undefined) report(table, row, finding);
+      const place = { file, sheet, row };
+      const cells = joined.align(written, place);
+      if (cells === undefined) frame.onRepeatedHeader?.(row);
+      else rows.push({ cells, columns, notation, place });
+    }
+    yield rows;
+  }
+}
+
+const maxWarnings = 10;
+
+function report(table: Table, row: number, { text, hasLostRows }: QuoteFinding): void {
+  const message = `${nameTable(table)} row ${row} ${text}.`;
+  if (hasLostRows) throw new ExplainedError(message);
+  const { warnings } = table;
+  if (warnings === undefined || warnings.has(message)) return;
+  warnings.add(warnings.size < maxWarnings ? message : `${nameTable(table)} has more such rows.`);
+}
+
+/**
+ * Reads a whole table to learn how it writes `1,250` and `1/4/2026`.
+ *
+ * @param isMeasured whether a column has amounts or dates
+ */
+export async function findNotation(
+  table: Table,
+  frame: Frame,
+  isMeasured: (column: string) => boolean,
+): Promise<Notation> {
+  const measured = [...frame.columns].filter(([name]) => isMeasured(name)).map(([, at]) => at);
+  const finder = new NotationFinder();
+  for await (const rows of readBatches(table, frame)) {
+    for (const { cells } of rows) {
+      for (const at of measured) {
+        const cell = cells[at];
+        if (typeof cell === 'string') finder.add(cell, table.delimiter);
+      }
+    }
+  }
+  return finder.find();
+}

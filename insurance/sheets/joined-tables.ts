@@ -1,0 +1,69 @@
+/** Follows the further headers of a file that was joined from several exports. */
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { type Cell, nameTable, type Place, textOf } from './row.ts';
+import { squash } from './squash.ts';
+
+/** Whether a row is the header of a table that a reader knows. It gets only rows without a number or a date. */
+export type IsHeader = (texts: readonly string[], firstHeader: readonly string[]) => boolean;
+
+const numberOrDate = /^\$?\d[\d.,/-]*$/;
+
+/** Nearly every row has a number or a date in one of its first cells, and so needs no closer look. */
+export const mayBeHeader = (cells: readonly Cell[]): boolean =>
+  !cells.some((cell) => numberOrDate.test(textOf(cell)));
+
+export function hasMostNames(texts: readonly string[], header: readonly string[]): boolean {
+  const found = new Set(texts.map(squash));
+  const names = [...new Set(header.map(squash))].filter(Boolean);
+  return names.filter((name) => found.has(name)).length > names.length / 2;
+}
+
+export const toSecondTableError = (place: Place): ExplainedError =>
+  new ExplainedError(
+    `${nameTable(place)} row ${place.row} has the header of a second table, which does not line up with the first. Put each table in a file or sheet of its own.`,
+  );
+
+export class JoinedTables {
+  readonly #header: readonly string[];
+  readonly #names: readonly string[];
+  readonly #isHeader: IsHeader | undefined;
+  /** Where the current table has each column of the first one. Undefined while they are in the same order. */
+  #positions: readonly number[] | undefined;
+
+  constructor(header: readonly Cell[], isHeader: IsHeader | undefined) {
+    this.#header = header.map(textOf);
+    this.#names = toNames(header);
+    this.#isHeader = isHeader;
+  }
+
+  /**
+   * Returns a row's cells in the order of the first header; undefined for a further header with the same columns.
+   *
+   * @throws {ExplainedError} at a header with other columns
+   */
+  align(cells: readonly Cell[], place: Place): readonly Cell[] | undefined {
+    if (mayBeHeader(cells)) {
+      const positions = this.#findPositions(toNames(cells));
+      if (positions !== undefined) {
+        this.#positions = positions.some((position, at) => position !== at) ? positions : undefined;
+        return undefined;
+      }
+      if (this.#isHeader?.(cells.map(textOf), this.#header)) throw toSecondTableError(place);
+    }
+    // If the first file lacks its last line break, the second header continues that row.
+    if (cells.length > this.#header.length + 1 && hasMostNames(cells.map(textOf), this.#header))
+      throw toSecondTableError(place);
+    if (this.#positions === undefined) return cells;
+    return [...this.#positions.map((at) => cells[at] ?? ''), ...cells.slice(this.#positions.length)];
+  }
+
+  /** Returns undefined if the names are others, or if one repeats: only a heading above it then says what it means. */
+  #findPositions(names: readonly string[]): number[] | undefined {
+    if (names.length !== this.#names.length) return undefined;
+    const positions = this.#names.map((name, at) => names.indexOf(name, name === '' ? at : 0));
+    return positions.includes(-1) || new Set(positions).size < positions.length ? undefined : positions;
+  }
+}
+
+const toNames = (cells: readonly Cell[]): string[] =>
+  cells.slice(0, cells.findLastIndex(textOf) + 1).map((cell) => squash(textOf(cell)) || textOf(cell));

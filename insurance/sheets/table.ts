@@ -1,0 +1,206 @@
+import {
+  type Chunks,
+  type NamedFile,
+  nameOf,
+  readChunks,
+  toHex,
+  toUtf8,
+} from '../../src/client/files/decode.ts';
+import { findJsonLine } from '../../src/client/files/misplaced-json.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { CsvEnd } from './csv-end.ts';
+import type { Cell } from './row.ts';
+import { type EndsRow, readWorkbook, saveAsXlsx } from './workbook.ts';
+import { findEntryKind, openZip, verifyEntry, type ZipEntry } from './zip.ts';
+
+type Rows = readonly (readonly Cell[])[];
+
+/** A CSV file or a sheet. Its rows can be read several times; `header.ts` does that. */
+export interface Table {
+  readonly file: string;
+  /** In a workbook. */
+  readonly sheet?: string | undefined;
+  /** In a CSV file. */
+  readonly delimiter?: string;
+  /** Returns a warning if the file seems to end within a row. Known when all rows were read. */
+  readonly describeCut?: () => string | undefined;
+  /** Collects what else people should know about the file, while it is opened and read. */
+  readonly warnings?: Set<string>;
+  /** The first rows, among which the header must be. */
+  readonly beginning: Rows;
+  /**
+   * Yields all rows from the first, including blank ones.
+   *
+   * @param endsRow whether a cell shows that the rest of its row is not needed. A sheet saves time by leaving it out
+   */
+  batches(endsRow?: EndsRow): AsyncIterable<Rows> | Iterable<Rows>;
+}
+
+/** A title and blank rows may stand above the header. */
+const maxRowsAboveHeader = 20;
+/** How much of a file is read to detect its format. */
+const maxBeginningBytes = 65_536;
+/** A workbook needs random access, so one inside an archive is held in memory while it is read, still compressed. */
+const maxInnerWorkbookBytes = 128 * 2 ** 20;
+
+/**
+ * Opens the tables of a file: CSV, the visible sheets of a workbook, or those of the files in a zip archive. Returns
+ * undefined for other text, such as JSON.
+ *
+ * @throws {ExplainedError} if the file is none of these, or damaged
+ */
+export async function openTables(file: NamedFile): Promise<readonly Table[] | undefined> {
+  const name = nameOf(file);
+  const entries = await openIfZip(file, name);
+  if (entries !== undefined) return await (isWorkbook(entries) ? openWorkbook : openArchive)(entries, name);
+  const read = () => readChunks(file);
+  const delimiter = await sniffDelimiter(read(), name);
+  return delimiter === undefined ? undefined : [await openCsv(read, name, delimiter)];
+}
+
+/** Returns the warnings about tables whose rows have been read. */
+export const listWarnings = (tables: readonly Table[]): string[] =>
+  tables.flatMap(({ warnings = [], describeCut }) => [...warnings].concat(describeCut?.() ?? []));
+
+const toBytes = async (file: Blob | Uint8Array): Promise<Uint8Array> =>
+  file instanceof Uint8Array ? file : new Uint8Array(await file.arrayBuffer());
+
+export async function openIfZip(file: Blob | Uint8Array, name: string): Promise<ZipEntry[] | undefined> {
+  const mark = toHex(await toBytes(file.slice(0, 4)));
+  if (mark === '504b0304' || mark === '504b0506') return await openZip(file, name);
+  if (mark !== 'd0cf11e0') return undefined;
+  // Excel keeps a workbook with a password in the container of its old format.
+  if (new TextDecoder('utf-16le').decode(await toBytes(file)).includes('EncryptedPackage'))
+    throw new ExplainedError(
+      `${name} is password-protected. Open it in Excel, remove the password, and save it.`,
+    );
+  throw new ExplainedError(`${name} is an Excel 97-2003 file. ${saveAsXlsx}`);
+}
+
+/** OpenDocument files have a `mimetype`; `readWorkbook` says what to do with them. */
+export const isWorkbook = (entries: readonly ZipEntry[]): boolean =>
+  entries.some(({ path }) => path === '[Content_Types].xml' || path === 'mimetype');
+
+async function openWorkbook(entries: readonly ZipEntry[], name: string): Promise<Table[]> {
+  const tables: Table[] = [];
+  for (const sheet of await readWorkbook(entries, name))
+    tables.push(await toTable(name, sheet.name, sheet.batches));
+  return tables;
+}
+
+async function openArchive(entries: readonly ZipEntry[], archive: string): Promise<Table[]> {
+  const tables: Table[] = [];
+  for (const entry of entries) {
+    const kind = findEntryKind(entry);
+    const name = `${archive}/${entry.path}`;
+    if (kind === 'archive')
+      throw new ExplainedError(`${archive} contains another archive, ${entry.path}. Unpack it first.`);
+    if (kind === 'workbook') tables.push(...(await openInnerWorkbook(entry, name)));
+    else if (kind === 'csv') {
+      await verifyEntry(entry);
+      tables.push(await openCsv(entry.read, name, (await sniffDelimiter(entry.read(), name)) ?? ','));
+    }
+  }
+  if (tables.length === 0)
+    throw new ExplainedError(
+      `${archive} contains no CSV or xlsx file. Unpack other files, such as JSON, first.`,
+    );
+  for (const { path } of entries.filter((entry) => findEntryKind(entry) === 'json'))
+    tables[0]?.warnings?.add(
+      `${archive}/${path} was skipped, because JSON is not read together with tables. If it has plans, import it by itself.`,
+    );
+  return tables;
+}
+
+/**
+ * Releases the workbook once a sheet has been read to its end, so that the landscape file's 50 MB don't stay for a whole
+ * import. Any further pass extracts it again.
+ */
+async function openInnerWorkbook(entry: ZipEntry, name: string): Promise<Table[]> {
+  if (entry.size > maxInnerWorkbookBytes)
+    throw new ExplainedError(`${name} is larger than 128 MiB. Unpack it first.`);
+  let held: ZipEntry[] | undefined = await extractParts(entry, name);
+  let isOpen = false;
+  const parts = held.map(({ path, size }, at) => ({
+    path,
+    size,
+    async *read() {
+      yield* (held ?? (await extractParts(entry, name)))[at]?.read() ?? [];
+      if (isOpen) held = undefined;
+    },
+  }));
+  const tables = await openWorkbook(parts, name);
+  isOpen = true;
+  return tables;
+}
+
+async function extractParts(entry: ZipEntry, name: string): Promise<ZipEntry[]> {
+  const bytes = new Uint8Array(entry.size);
+  let length = 0;
+  for await (const chunk of entry.read()) {
+    bytes.set(chunk, length);
+    length += chunk.length;
+  }
+  // A blob would be a second copy, and Bun streams it in huge chunks, each of which is unpacked at once.
+  return (await openIfZip(bytes, name)) ?? [];
+}
+
+async function openCsv(read: () => Chunks, name: string, delimiter: string): Promise<Table> {
+  const end = new CsvEnd();
+  const table = await toTable(name, undefined, () => nameErrors(end.parse(read, delimiter), name));
+  return { ...table, delimiter, describeCut: () => end.describeCut(name, table.beginning) };
+}
+
+/** Says which file an error is about, since an import has several. */
+async function* nameErrors<Item>(source: AsyncIterable<Item>, name: string): AsyncIterable<Item> {
+  try {
+    yield* source;
+  } catch (cause) {
+    if (!(cause instanceof ExplainedError)) throw cause;
+    throw new ExplainedError(`${name}: ${cause.message}`, { cause });
+  }
+}
+
+async function sniffDelimiter(source: Chunks, name: string): Promise<string | undefined> {
+  const decoder = new TextDecoder();
+  let text = '';
+  for await (const chunk of nameErrors(toUtf8(source), name)) {
+    text += decoder.decode(chunk.subarray(0, maxBeginningBytes), { stream: true });
+    if (text.length >= maxBeginningBytes) break;
+  }
+  if (/^\s*<(?:\?xml|!doctype|html|[\w:-]+ xmlns)/i.test(text)) {
+    const kind = text.includes('cellValue') ? 'a SERFF template' : 'XML or a web page';
+    const remedy = 'import the CMS Public Use Files (PUFs) or a simple table instead';
+    throw new ExplainedError(`${name} is ${kind}, which Planbase does not read: ${remedy}.`);
+  }
+  if (/^\s*[[{]/.test(text) || findJsonLine(text) !== undefined) return undefined;
+  // A file whose lines are wholly in quotes is a table, too, so that its reader can say what is wrong with it.
+  return findDelimiter(text.replaceAll(/"[^"]*"/g, 'text')) ?? findDelimiter(text.replaceAll('"', ''));
+}
+
+/** Returns the delimiter that splits the most words in one of the first lines. Amounts have commas, too; a header has none. */
+function findDelimiter(text: string): string | undefined {
+  const lines = text.trimStart().split(/\r?\n|\r/, maxRowsAboveHeader + 1);
+  const countWords = (line: string, delimiter: string) =>
+    line.split(delimiter).filter((cell) => /^[a-z]/i.test(cell.trim())).length;
+  let best: { delimiter?: string; words: number } = { words: 1 };
+  for (const delimiter of [',', ';', '\t', '|']) {
+    const words = Math.max(...lines.map((line) => countWords(line, delimiter)));
+    if (words > best.words) best = { delimiter, words };
+  }
+  return best.delimiter;
+}
+
+/** Makes a table of rows that can be read several times. */
+export async function toTable(
+  file: string,
+  sheet: string | undefined,
+  batches: Table['batches'],
+): Promise<Table> {
+  const beginning: (readonly Cell[])[] = [];
+  for await (const rows of batches()) {
+    beginning.push(...rows.slice(0, maxRowsAboveHeader + 1 - beginning.length));
+    if (beginning.length > maxRowsAboveHeader) break;
+  }
+  return { file, sheet, beginning, batches, warnings: new Set() };
+}

@@ -1,0 +1,148 @@
+/** Reads what the sheets of a workbook share. ECMA-376, part 1, chapter 18 describes the format. */
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { type Attributes, decodeXml, isTrue, readXml, type XmlListener } from './xml.ts';
+import type { ZipEntry } from './zip.ts';
+
+export interface Workbook {
+  /** Its visible sheets with cells. */
+  readonly sheets: readonly { readonly name: string; readonly entry: ZipEntry }[];
+  readonly strings: readonly string[];
+  /** The number format of each cell style. */
+  readonly formats: readonly string[];
+  /** Whether days are counted from 1904. */
+  readonly date1904: boolean;
+  /** Whether formulas have results. Some programs write 0 for all, and leave it to Excel to calculate them. */
+  readonly isCalculated: boolean;
+}
+
+/** Unlike the sheets, these parts are held in memory. */
+const maxStringsMiB = 32;
+const maxOtherMiB = 16;
+const maxSheets = 1_000;
+
+export async function readParts(entries: readonly ZipEntry[], file: string): Promise<Workbook> {
+  const byPath = new Map(entries.map((entry) => [`/${entry.path.toLowerCase()}`, entry]));
+  const find = (path = '') => byPath.get(path.toLowerCase());
+  const read = async (path: string, listener: XmlListener, maxMiB = maxOtherMiB) => {
+    const entry = find(path);
+    if (entry === undefined) return;
+    if (entry.size > maxMiB * 2 ** 20)
+      throw new ExplainedError(
+        `${file} has more than ${maxMiB} MiB in ${entry.path}. Save its sheets as CSV.`,
+      );
+    await readXml(entry.read(), listener);
+  };
+  const list = async (path: string, ...names: string[]) => {
+    const found = new Map(names.map((name): [string, Attributes[]] => [name, []]));
+    await read(path, { open: (name, attributes) => found.get(name)?.push(attributes()) });
+    return [...found.values()];
+  };
+  const listRelations = async (from: string) => {
+    const [relations = []] = await list(from.replace(/[^/]*$/, '_rels/$&.rels'), 'Relationship');
+    return relations.map(({ Id: id, Type: type = '', Target: target = '' }) => ({
+      id,
+      kind: type.slice(type.lastIndexOf('/') + 1),
+      path: decodeURI(new URL(decodeXml(target), `file://${from}`).pathname),
+    }));
+  };
+
+  const main = (await listRelations('/')).find(({ kind }) => kind === 'officeDocument')?.path;
+  if (!main?.endsWith('.xml')) throw new Error('it has another format');
+  const relations = await listRelations(main);
+  const pathOf = (wanted: string) => relations.find(({ kind }) => kind === wanted)?.path ?? '';
+  const [listed = [], settings = [], calculation = []] = await list(main, 'sheet', 'workbookPr', 'calcPr');
+  if (listed.length === 0) throw new Error('it has no sheets');
+  if (listed.length > maxSheets) throw new ExplainedError(`${file} has more than 1,000 sheets. Split it.`);
+
+  const sheets: Workbook['sheets'][number][] = [];
+  for (const { name = '', state = 'visible', ...others } of listed) {
+    const [, id] = Object.entries(others).find(([attribute]) => attribute.endsWith(':id')) ?? [];
+    const relation = relations.find((each) => each.id === id);
+    const entry = find(relation?.path);
+    if (state !== 'visible') continue;
+    if (entry === undefined || sheets.some((sheet) => sheet.entry === entry))
+      throw new Error(`the sheet "${decodeXml(name)}" is missing`);
+    // A sheet may also be a chart.
+    if (relation?.kind === 'worksheet') sheets.push({ name: decodeXml(name), entry });
+  }
+
+  const strings: string[] = [];
+  await read(pathOf('sharedStrings'), collectStrings(strings), maxStringsMiB);
+  const formats: string[] = [];
+  await read(pathOf('styles'), collectFormats(formats));
+  const date1904 = settings.some((each) => isTrue(each['date1904']));
+  const isCalculated = !calculation.some((each) => isTrue(each['fullCalcOnLoad']));
+  return { sheets, strings, formats, date1904, isCalculated };
+}
+
+/** Joins the runs of a rich text, skipping phonetic guides. */
+export class RichText {
+  #text = '';
+  #isInRun = false;
+  #isInGuide = false;
+
+  open(name: string): void {
+    if (name === 'rPh') this.#isInGuide = true;
+    this.#isInRun = name === 't' && !this.#isInGuide;
+  }
+
+  close(name: string): void {
+    if (name === 'rPh') this.#isInGuide = false;
+    this.#isInRun = false;
+  }
+
+  text(text: string): void {
+    if (this.#isInRun) this.#text += text;
+  }
+
+  /** Returns the text, and begins the next. */
+  take(): string {
+    const text = decodeCodes(this.#text);
+    this.#text = '';
+    return text;
+  }
+}
+
+/** Spreadsheets escape characters that XML does not allow, as in `_x000D_`. */
+export const decodeCodes = (text: string): string =>
+  text.replaceAll(/_x([\da-fA-F]{4})_/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
+
+function collectStrings(strings: string[]): XmlListener {
+  const rich = new RichText();
+  return {
+    open: (name) => rich.open(name),
+    text: (text) => rich.text(text),
+    close(name) {
+      rich.close(name);
+      if (name === 'si') strings.push(rich.take());
+    },
+  };
+}
+
+/** The built-in number formats (section 18.8.30) that change what a number means. */
+function findBuiltInFormat(id: number): string {
+  const isIn = (first: number, last: number) => id >= first && id <= last;
+  if (isIn(9, 10)) return '0.00%';
+  if (isIn(12, 13)) return '# ??/??';
+  if (isIn(18, 21) || isIn(32, 33) || isIn(45, 47)) return 'h:mm:ss';
+  if (isIn(14, 22) || isIn(27, 36) || isIn(50, 58)) return 'm/d/yy';
+  return 'General';
+}
+
+function collectFormats(formats: string[]): XmlListener {
+  const custom = new Map<string | undefined, string>();
+  // Named styles and conditional formats have the same elements.
+  let section = '';
+  return {
+    open(name, attributes) {
+      if (name === 'numFmts' || name === 'cellXfs') section = name;
+      if (section === '') return;
+      const { numFmtId = '0', formatCode = 'General' } = attributes();
+      if (name === 'numFmt') custom.set(numFmtId, decodeXml(formatCode));
+      if (name === 'xf') formats.push(custom.get(numFmtId) ?? findBuiltInFormat(Number(numFmtId)));
+    },
+    close(name) {
+      if (name === section) section = '';
+    },
+  };
+}

@@ -1,0 +1,161 @@
+/**
+ * Streams the sheets of an xlsx file. A sheet lists its merged ranges after its cells, so it is surveyed once when the
+ * file is opened. That also finds damage and exceeded limits before any row is used.
+ */
+
+import { toReason } from '../../src/lib/error-reason.ts';
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { groupBy } from '../../src/lib/group-by.ts';
+import { type Cell, nameTable } from './row.ts';
+import { type Range, SheetParser, type StoredCell, toRange } from './sheet-parser.ts';
+import { showNumber } from './shown-number.ts';
+import { readParts, type Workbook } from './workbook-parts.ts';
+import { isTrue, readXml, streamXml } from './xml.ts';
+import type { ZipEntry } from './zip.ts';
+
+/** @param column counts from 0 */
+export type EndsRow = (column: number, cell: Cell) => boolean;
+
+export interface Sheet {
+  readonly name: string;
+  /** Yields the rows, from row 1 of the spreadsheet to the last one with a value. */
+  batches(endsRow?: EndsRow): AsyncIterable<Cell[][]>;
+}
+
+const maxColumns = 2_000;
+/** In all sheets, including the blank cells between those with values. */
+const maxCells = 50_000_000;
+/** In all sheets. A few bytes of XML can merge billions. */
+const maxMergedCells = 2_000_000;
+
+export const saveAsXlsx = 'Open it in Excel and save it as "Excel Workbook (.xlsx)".';
+
+/**
+ * Opens the visible sheets of a workbook.
+ *
+ * @throws {ExplainedError} if it is no xlsx file, damaged, or too large
+ */
+export async function readWorkbook(entries: readonly ZipEntry[], file: string): Promise<Sheet[]> {
+  try {
+    const workbook = await readParts(entries, file);
+    const used = { cells: 0, merged: 0 };
+    const sheets: Sheet[] = [];
+    for (const { name, entry } of workbook.sheets) {
+      const merges = await survey(workbook, entry, nameTable({ file, sheet: name }), used);
+      sheets.push({ name, batches: (endsRow) => streamRows(workbook, entry, merges, endsRow) });
+    }
+    return sheets;
+  } catch (cause) {
+    if (cause instanceof ExplainedError) throw cause;
+    const problem = `${file} is not an xlsx file, or is damaged (${toReason(cause)}).`;
+    throw new ExplainedError(`${problem} ${saveAsXlsx}`, { cause });
+  }
+}
+
+/**
+ * Checks a sheet against the limits. Returns its merged ranges by their first row, cut to the part with values.
+ *
+ * @param used the running totals of the workbook, which this updates
+ */
+async function survey(
+  workbook: Workbook,
+  entry: ZipEntry,
+  table: string,
+  used: { cells: number; merged: number },
+): Promise<ReadonlyMap<number, readonly Range[]>> {
+  const refuse = (excess: string, remedy: string): never => {
+    throw new ExplainedError(`${table} ${excess}. ${remedy}`);
+  };
+  const addMerged = (cells: number) => {
+    used.merged += cells;
+    if (used.merged > maxMergedCells) refuse('exceeds the limit of 2 million merged cells', 'Unmerge them.');
+  };
+  const ranges: Range[] = [];
+  const addRange = (range: Range) => {
+    addMerged(2);
+    ranges.push(range);
+  };
+  let lastRow = 0;
+  let lastColumn = 0;
+  const addCell = (cell: StoredCell) => {
+    if (cell.column >= maxColumns)
+      refuse(
+        `has a value beyond column 2,000, in row ${cell.row + 1}`,
+        'Delete the columns that are not needed.',
+      );
+    if (cell.type === 's' && workbook.strings[Number(cell.value)] === undefined)
+      throw new Error(`a text in row ${cell.row + 1} is missing`);
+    lastRow = cell.row;
+    lastColumn = Math.max(lastColumn, cell.column);
+    // An array formula is stored only in its first cell, so a missing result there applies to its whole range.
+    if (cell.range !== undefined && lacksResult(cell, workbook)) addRange(toRange(cell.range));
+  };
+  await readXml(entry.read(), new SheetParser(addCell, addRange));
+  used.cells += (lastRow + 1) * (lastColumn + 1);
+  if (used.cells > maxCells)
+    refuse(`ends in row ${lastRow + 1} and exceeds the limit of 50 million cells`, 'Save it as CSV.');
+  const merges: Range[] = [];
+  for (const { top, left, ...end } of ranges) {
+    const bottom = Math.min(end.bottom, lastRow);
+    const right = Math.min(end.right, lastColumn);
+    if (top > bottom || left > right) continue;
+    addMerged((bottom - top + 1) * (right - left + 1) - 2);
+    merges.push({ top, left, bottom, right });
+  }
+  return groupBy(merges, ({ top }) => top);
+}
+
+async function* streamRows(
+  workbook: Workbook,
+  entry: ZipEntry,
+  merges: ReadonlyMap<number, readonly Range[]>,
+  endsRow: EndsRow | undefined,
+): AsyncGenerator<Cell[][], void, undefined> {
+  let rows: Cell[][] = [];
+  let row = 0;
+  let cells: Cell[] = [];
+  let open: { readonly range: Range; readonly cell: Cell }[] = [];
+  const pad = (length: number) => {
+    while (cells.length < length) cells.push('');
+  };
+  const endRow = () => {
+    for (const range of merges.get(row) ?? []) open.push({ range, cell: cells[range.left] ?? '' });
+    for (const { range, cell } of open) {
+      if (cell !== '') pad(range.right + 1);
+      cells.fill(cell, range.left, range.right + 1);
+    }
+    rows.push(cells);
+    cells = [];
+    row++;
+    open = open.filter(({ range }) => range.bottom >= row);
+  };
+  const parser: SheetParser = new SheetParser((stored) => {
+    while (row < stored.row) endRow();
+    pad(stored.column);
+    const cell = toCell(stored, workbook);
+    cells.push(cell);
+    // The rows below need the cells that they are merged with.
+    if (endsRow?.(stored.column, cell) && !merges.has(row)) parser.skipRow();
+  });
+  for await (const _ of streamXml(entry.read(), parser)) {
+    yield rows;
+    rows = [];
+  }
+  if (cells.length > 0) endRow();
+  yield rows;
+}
+
+/** Only a formula that returns a text can have an empty result. */
+const lacksResult = ({ formula, value, type }: StoredCell, { isCalculated }: Workbook): boolean =>
+  formula !== undefined && (!isCalculated || value === undefined || (value === '' && type !== 'str'));
+
+function toCell(cell: StoredCell, workbook: Workbook): Cell {
+  const { type, value = '' } = cell;
+  if (lacksResult(cell, workbook)) return { kind: 'fault', text: `=${cell.formula}` };
+  if (type === 's') return workbook.strings[Number(value)] ?? '';
+  if (type === 'str' || type === 'inlineStr' || type === 'd') return value;
+  if (type === 'b') return isTrue(value) ? 'TRUE' : 'FALSE';
+  const number = Number(value);
+  if (type !== 'n' || value.trim() === '' || !Number.isFinite(number)) return { kind: 'fault', text: value };
+  return showNumber(number, workbook.formats[cell.style] ?? 'General', workbook.date1904);
+}

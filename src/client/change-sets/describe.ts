@@ -1,0 +1,63 @@
+/** Words change sets and their undos, for the terminal and the page. */
+import { count } from '../../lib/count.ts';
+import { type ChangeSet, listChangeSets, type Send, type Written } from './history.ts';
+import type { Conflict, UndoResult } from './tally.ts';
+
+const number = (value: number) => value.toLocaleString('en-US');
+
+/** Such as `2 created, 1,200 changed`. */
+export function describeCounts(set: Pick<ChangeSet, 'created' | 'changed' | 'deleted'>): string {
+  return (['created', 'changed', 'deleted'] as const)
+    .flatMap((kind) => (set[kind] === 0 ? [] : `${number(set[kind])} ${kind}`))
+    .join(', ');
+}
+
+export const countUndone = ({ reverted, restored, deleted }: UndoResult): number =>
+  reverted + restored + deleted;
+
+const variants = (value: number) => count(value, 'plan variant');
+
+/** Returns the sentences that say what an undo has done or, after a dry run, would do. */
+export function describeUndo(result: UndoResult, isDryRun: boolean): string[] {
+  const { reverted, restored, deleted, unchanged, left, conflicts } = result;
+  const actions = [
+    [reverted, isDryRun ? 'revert' : 'reverted'],
+    [restored, isDryRun ? 'restore' : 'restored'],
+    [deleted, isDryRun ? 'delete' : 'deleted'],
+  ] as const;
+  const done = actions.flatMap(([value, verb]) => (value === 0 ? [] : `${verb} ${variants(value)}`));
+  const list = new Intl.ListFormat('en-US').format(done);
+  const nothing = isDryRun ? 'The undo would change nothing.' : 'The undo changed nothing.';
+  const partly = conflicts.filter(({ isPartlyUndone }) => isPartlyUndone).length;
+  const whole = conflicts.length - partly;
+  const kept = `${count(whole, 'plan')} cannot be undone, and ${whole === 1 ? 'stays as it is' : 'stay as they are'} in all variants.`;
+  return [
+    done.length === 0 ? nothing : `The undo ${isDryRun ? 'would ' : ''}${list}.`,
+    unchanged > 0 && `${variants(unchanged)} had been undone already.`,
+    whole > 0 && kept,
+    partly > 0 && `The undo of ${count(partly, 'plan')} cannot be finished.`,
+    left > 0 && `It stopped with ${variants(left)} left.`,
+  ].filter((line) => line !== false);
+}
+
+export const describeConflict = ({ reason, isPartlyUndone }: Conflict): string =>
+  isPartlyUndone
+    ? `${reason} A part of its change is undone already. To take that back, undo the undo.`
+    : reason;
+
+/** Returns a warning if the history may lack other writes of the change set that has these. */
+export async function readGapWarning(send: Send, writes: readonly Written[]): Promise<string[]> {
+  const first = writes.at(-1);
+  if (first?.statedByClient?.changeSet === undefined) return [];
+  const { gapAt } = await listChangeSets(send, {
+    org: first._org,
+    from: first.at,
+    to: first.at,
+    hasGap: 'true',
+  });
+  // The original of a copy was lost.
+  if ((gapAt ?? '') < first.at && writes.every(({ copyOf }) => copyOf === undefined)) return [];
+  return [
+    'Revisions have been erased or lost since this change began, so some of its writes may be missing from the history. An undo leaves those in place: check the plans afterward.',
+  ];
+}

@@ -1,0 +1,50 @@
+/** Tells the writes that the store has kept from those that only the history has, because Redis has lost them. */
+import { inGroups } from '../../lib/groups.ts';
+import { Lineage } from '../writes/lineage.ts';
+import { listRevisions, readEach, readStored, type Send, type Written } from './history.ts';
+
+/** `maxItems` of the parameter `objectId`. */
+export const maxPlans = 20;
+/** The `maximum` of the parameter `limit`. */
+const maxPageWrites = 100;
+
+/**
+ * Returns these writes, and at least all that their plans have had since, newest first. It goes by links rather than by
+ * times, because a clock can be set back.
+ *
+ * @param writes of one organization, to at most `maxPlans` plans
+ */
+export async function listSince(send: Send, writes: readonly Written[]): Promise<Written[]> {
+  const filter = { objectId: [...new Set(writes.map(({ objectId }) => objectId))], org: writes[0]?._org };
+  const start = writes.reduce((least, { base, revision }) => Math.min(least, base ?? revision), Infinity);
+  const found: Written[] = [];
+  // Usually, nothing has happened since, so that the writes and their bases are enough.
+  let limit = Math.min(writes.length + filter.objectId.length, maxPageWrites);
+  for (let cursor: string | undefined; ; limit = maxPageWrites) {
+    const page = await listRevisions(send, { ...filter, cursor, limit: `${limit}` });
+    found.push(...page.items);
+    ({ cursor } = page);
+    if (cursor === undefined || page.items.some(({ revision }) => revision <= start)) return found;
+  }
+}
+
+/** @param writes from `listSince` */
+export async function readLineage(
+  send: Send,
+  objectId: string,
+  writes: readonly Written[],
+): Promise<Lineage> {
+  const own = writes.filter((write) => write.objectId === objectId);
+  return new Lineage(own, (await readStored(send, objectId)).revision);
+}
+
+/** Leaves out the lost ones among the writes of one organization. */
+export async function withoutLost(send: Send, writes: readonly Written[]): Promise<Written[]> {
+  const kept: Written[] = [];
+  for (const group of inGroups(writes, maxPlans)) {
+    const since = await listSince(send, group);
+    const lineages = await readEach(group, ({ objectId }) => readLineage(send, objectId, since));
+    kept.push(...group.filter(({ revision }, at) => lineages[at]?.kept.has(revision)));
+  }
+  return kept;
+}

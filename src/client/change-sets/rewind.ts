@@ -1,0 +1,97 @@
+/** Calculates the way back from any number of writes: the versions that plans pass, and the transactions that store them. */
+import { tree } from '../../es/generated/tree.ts';
+import { canonical } from '../../lib/json/canonical.ts';
+import { type Reversed, reverseChange } from '../../plan/document/reverse.ts';
+import { listIds } from '../../plan/document/tree.ts';
+import { withOrgPrefix } from '../../plan/id.ts';
+import type { Plan } from '../../plan/types.ts';
+import { newId } from './names.ts';
+
+/** Undefined while the plan does not exist. */
+export type Version = Plan | undefined;
+
+/** By `objectId`. */
+export type Versions = ReadonlyMap<string, Version>;
+
+export interface Change {
+  readonly before: Version;
+  readonly after: Version;
+}
+
+export const isSame = (a: Version, b: Version): boolean => canonical(a ?? null) === canonical(b ?? null);
+
+export const listObjects = (plan: Version): string[] => (plan === undefined ? [] : listIds(tree, plan));
+
+/**
+ * Returns, for each change, the plan without it and the newer ones. Consecutive changes are reversed as one: otherwise,
+ * a later edit to one of the values in between would pass for a part of the undo.
+ *
+ * @param changes of one plan, newest first
+ */
+export function rewind(changes: readonly Change[], present: Version): Reversed[] {
+  const results: Reversed[] = [];
+  let from: Reversed = { plan: present };
+  let after = changes[0]?.after;
+  for (const [at, change] of changes.entries()) {
+    const newer = results.at(-1);
+    if (newer !== undefined && !isSame(changes[at - 1]?.before, change.after))
+      [from, after] = [newer, change.after];
+    if ('reason' in from || isSame(change.before, after)) results.push(from);
+    else results.push(reverseChange(change.before, after, from.plan));
+  }
+  return results;
+}
+
+/** A plan without the write of this revision, and without the newer ones. */
+export interface Stop {
+  readonly objectId: string;
+  readonly revision: number;
+  readonly plan: Version;
+}
+
+/**
+ * Returns the steps that bring each plan to its oldest stop; undefined if two plans would share an object. An object
+ * cannot move within a transaction, so each step goes back as far as it can without one that another plan still has.
+ */
+export function findSteps(present: Versions, stops: readonly Stop[]): Versions[] | undefined {
+  const left = stops.toSorted((a, b) => b.revision - a.revision);
+  const results = new Map(left.map(({ objectId, plan }) => [objectId, plan]));
+  const own = new Set([
+    ...present.keys(),
+    ...[...present.values(), ...results.values()].flatMap(listObjects),
+  ]);
+  const state = new Map(present);
+  const steps: Versions[] = [];
+  while (left.length > 0) {
+    const reached = left.splice(0, countReachable(state, left));
+    if (reached.length === 0) return undefined;
+    const step = new Map(reached.map(({ objectId, plan }) => [objectId, withOnly(own, plan)]));
+    for (const [objectId, plan] of step) {
+      if (isSame(state.get(objectId), plan)) step.delete(objectId);
+      state.set(objectId, plan);
+    }
+    steps.push(step);
+  }
+  return steps;
+}
+
+/** An object that exists only between two steps gets a new ID, because any other plan may have taken its own. */
+function withOnly(own: ReadonlySet<string>, plan: Version): Version {
+  const passing = new Set(listObjects(plan).filter((id) => !own.has(id)));
+  if (plan === undefined || passing.size === 0) return plan;
+  return JSON.parse(JSON.stringify(plan), (name, value) =>
+    name === 'objectId' && passing.has(value) ? withOrgPrefix(plan._org, `undo-${newId()}`) : value,
+  );
+}
+
+function countReachable(state: Versions, stops: readonly Stop[]): number {
+  const owners = new Map([...state].flatMap(([owner, plan]) => listObjects(plan).map((id) => [id, owner])));
+  const waiting = new Set<string>();
+  let count = 0;
+  for (const [at, { objectId, plan }] of stops.entries()) {
+    if (listObjects(plan).some((id) => (owners.get(id) ?? objectId) !== objectId)) waiting.add(objectId);
+    else waiting.delete(objectId);
+    if (waiting.size === 0) count = at + 1;
+  }
+  return count;
+}

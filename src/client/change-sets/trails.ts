@@ -1,0 +1,97 @@
+/** What has happened to the plans of a change since it was made. Values alone cannot tell an undo from a later edit. */
+import { groupBy } from '../../lib/group-by.ts';
+import { inGroups } from '../../lib/groups.ts';
+import type { Lineage } from '../writes/lineage.ts';
+import { listRevisions, readEach, type Send, type Written } from './history.ts';
+import { listSince, maxPlans, readLineage } from './lost.ts';
+import { isUndo, isUndoOf } from './names.ts';
+
+/** The writes of one `objectId`. Lists are newest first. */
+export interface Trail {
+  readonly objectId: string;
+  /** Those to undo. */
+  readonly writes: readonly Written[];
+  /** Those of earlier undos of the change that were not undone in turn. */
+  readonly undos: readonly Written[];
+  /** One that someone made after such an undo had begun. */
+  readonly edit: Written | undefined;
+}
+
+/** Returns what names a write's change: the ID of its change set, or else its revision. */
+export const toChangeId = ({ statedByClient, copyOf, revision }: Written): string =>
+  statedByClient?.changeSet ?? `${copyOf ?? revision}`;
+
+/** Leaves out repairs, and the copies that `recover` has made of other writes in the list. Sorts the newest first. */
+export function listEdits(writes: readonly Written[]): Written[] {
+  const revisions = new Set(writes.map(({ revision }) => revision));
+  return writes
+    .filter(({ operation, copyOf = 0 }) => operation !== 'repair' && !revisions.has(copyOf))
+    .sort((a, b) => b.revision - a.revision);
+}
+
+/** @param edits of one change, newest first */
+export async function readTrails(
+  send: Send,
+  edits: readonly Written[],
+  signal?: AbortSignal,
+): Promise<Trail[]> {
+  const first = edits.at(-1);
+  if (first === undefined) return [];
+  const [change, org] = [toChangeId(first), first._org];
+  const undoes = (write: Written) => isUndoOf(toChangeId(write), change);
+  // With a change set, the API waits until the history has every write so far.
+  await listRevisions(send, { changeSet: change, org, limit: '1' });
+  const found: (Omit<Trail, 'edit'> & { readonly later: readonly Written[] })[] = [];
+  const places = new Map<number, number>();
+  const toPlace = (write: Written | undefined) =>
+    write ? (places.get(write.revision) ?? write.revision) : 0;
+  for (const group of inGroups([...groupBy(edits, ({ objectId }) => objectId)], maxPlans)) {
+    if (signal?.aborted) break;
+    const all = await listSince(
+      send,
+      group.flatMap(([, own]) => own),
+    );
+    const read = await readEach(group, async ([objectId, own]) => {
+      let since = all.filter((write) => write.objectId === objectId);
+      if (since.some(undoes)) {
+        const lineage = await readLineage(send, objectId, since);
+        since = since.filter(({ revision }) => lineage.kept.has(revision));
+        for (const [revision, place] of placeOriginals(since, lineage)) places.set(revision, place);
+      }
+      const standing = listStanding(listEdits(since).sort((a, b) => toPlace(b) - toPlace(a)));
+      const later = standing.filter((write) => toPlace(write) > toPlace(own[0]));
+      // A change set may go on after an undo, which has then reversed its older writes.
+      const start = toPlace(standing.slice(later.length).find(undoes));
+      const writes = own.filter((write) => toPlace(write) > start);
+      return { objectId, writes, undos: later.filter(undoes), later };
+    });
+    found.push(...read);
+  }
+  const begun = found.reduce((least, { undos }) => Math.min(least, ...undos.map(toPlace)), Infinity);
+  // Undoing a later change is how a conflict is resolved, so that is no edit.
+  const isEdit = (write: Written) => toPlace(write) > begun && !isUndo(toChangeId(write));
+  return found.map(({ later, ...trail }) => ({ ...trail, edit: later.find(isEdit) }));
+}
+
+/**
+ * A write that was lost while the clock was ahead can have a higher revision than its copy, and than later writes. Yields
+ * such revisions, each with a number that sorts it just before the copy.
+ */
+function* placeOriginals(writes: readonly Written[], lineage: Lineage): Generator<[number, number]> {
+  for (const { revision: copy, copyOf } of writes) {
+    const ahead = [...lineage.listAncestors(copyOf)].filter((revision) => revision > copy);
+    for (const [distance, revision] of ahead.entries()) yield [revision, copy - distance];
+  }
+}
+
+function listStanding(writes: readonly Written[]): Written[] {
+  const standing: Written[] = [];
+  const undos: string[] = [];
+  for (const write of writes) {
+    const change = toChangeId(write);
+    if (undos.some((undo) => isUndoOf(undo, change))) continue;
+    standing.push(write);
+    if (isUndo(change)) undos.push(change);
+  }
+  return standing;
+}

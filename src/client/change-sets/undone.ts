@@ -1,0 +1,163 @@
+/** Finds out which changes of a list have been undone. */
+import { groupBy } from '../../lib/group-by.ts';
+import {
+  type ChangeSet,
+  isAsBefore,
+  listChangeSets,
+  listRevisions,
+  listWrites,
+  readEach,
+  type Send,
+  type Written,
+} from './history.ts';
+import { withoutLost } from './lost.ts';
+import { isUndo, isUndoOf } from './names.ts';
+import { listEdits, toChangeId } from './trails.ts';
+
+export interface Listed {
+  /** The ID of the change set, or the revision of a single write. */
+  readonly id: string;
+  readonly org: string;
+  /** Of its last write. */
+  readonly at: string;
+  readonly writeCount: number;
+}
+
+export interface Undone<Change> {
+  /** The latest undo that was not undone in turn. Undoing it redoes the change. */
+  readonly by: Change;
+  /** The same for the earlier parts of an undo that was resumed. */
+  readonly earlier?: readonly Change[];
+  readonly isWhole: boolean;
+}
+
+export const toKey = ({ org, id }: Listed): string => `${org} ${id}`;
+
+export function toListed({ changeSet, _org, lastAt, created, changed, deleted }: ChangeSet): Listed {
+  return { id: changeSet, org: _org, at: lastAt, writeCount: created + changed + deleted };
+}
+
+/**
+ * Judges by the number of writes.
+ *
+ * @param changes newest first
+ * @param known by `toKey`, what has been found for the newer ones
+ */
+export function findUndone<Change extends Listed>(
+  change: Change,
+  changes: readonly Change[],
+  known?: ReadonlyMap<string, Undone<Change>>,
+): Undone<Change> | undefined {
+  const undos = changes.filter(
+    (each, at) =>
+      each.org === change.org &&
+      each.at >= change.at &&
+      each.id !== change.id &&
+      isUndoOf(each.id, change.id) &&
+      !(known ? known.get(toKey(each)) : findUndone(each, changes.slice(0, at)))?.isWhole,
+  );
+  const [by, ...earlier] = undos;
+  const undoneCount = undos.reduce((sum, { writeCount }) => sum + writeCount, 0);
+  return by && { by, ...(earlier.length > 0 && { earlier }), isWhole: undoneCount >= change.writeCount };
+}
+
+/** Returns, by `toKey`, those that are undone, even if the list lacks their undos. */
+export async function readUndone<Change extends Listed>(
+  send: Send,
+  changes: readonly Change[],
+  toChange: (set: ChangeSet) => Change,
+): Promise<Map<string, Undone<Change>>> {
+  const found = new Map<string, Undone<Change>>();
+  const [from] = changes.map(({ at }) => at).sort();
+  const listed = from === undefined ? [] : (await listUndos(send, from)).map(toChange);
+  const remains = new Map<string, readonly Written[]>();
+  for (const undo of await listDamaged(send, listRelated(listed, changes))) {
+    const writes = await readRemains(send, undo);
+    if (writes !== undefined) remains.set(toKey(undo), writes);
+  }
+  const undos = listed
+    .map((undo) => ({ ...undo, writeCount: remains.get(toKey(undo))?.length ?? undo.writeCount }))
+    .filter(({ writeCount }) => writeCount > 0);
+  const read: ReadWrites = async (set) =>
+    remains.get(toKey(set)) ?? (await listWrites(send, { changeSet: set.id, org: set.org }));
+  for (const change of [...undos, ...changes.filter(({ id }) => !isUndo(id))]) {
+    const undone = findUndone(change, undos, found);
+    if (undone === undefined) continue;
+    found.set(toKey(change), {
+      ...undone,
+      isWhole: undone.isWhole || (await covers(send, read, undone, change)),
+    });
+  }
+  return found;
+}
+
+type ReadWrites = (set: Listed) => Promise<readonly Written[]>;
+
+/** Returns the undos of these changes, and theirs in turn. */
+function listRelated(undos: readonly Listed[], changes: readonly Listed[]): Listed[] {
+  const related = new Set(changes);
+  for (const { id, org } of related)
+    for (const undo of undos) if (undo.org === org && isUndoOf(undo.id, id)) related.add(undo);
+  return undos.filter((undo) => related.has(undo));
+}
+
+/** Returns the undos that may have lost writes. Redis loses its newest ones, so only the last of each is checked. */
+async function listDamaged(send: Send, undos: readonly Listed[]): Promise<Listed[]> {
+  const damaged: Listed[] = [];
+  for (const [org, own] of groupBy(undos, (undo) => undo.org)) {
+    // A list by change set would wait for the history, and fail while that lags.
+    const lasts = await readEach(own, async ({ id, at }) => {
+      const { items } = await listRevisions(send, { org, from: at, to: toNextMs(at), limit: '1' });
+      return items.filter((write) => toChangeId(write) === id && write.copyOf === undefined);
+    });
+    const intact = new Set((await withoutLost(send, lasts.flat())).map(toChangeId));
+    damaged.push(...own.filter(({ id }) => !intact.has(id)));
+  }
+  return damaged;
+}
+
+const toNextMs = (time: string): string => new Date(Date.parse(time) + 1).toISOString();
+
+/** Returns the writes of an undo that the store still has, or has again; undefined if it has all of them. */
+async function readRemains(send: Send, { id, org, writeCount }: Listed): Promise<Written[] | undefined> {
+  const readNewest = async (limit: string, operation?: string) =>
+    (await listRevisions(send, { changeSet: id, org, limit, operation })).items;
+  if (writeCount <= maxComparedWrites)
+    return listEdits(await withoutLost(send, await listWrites(send, { changeSet: id, org })));
+  // A sample stands for a larger undo. It includes a deletion, which `recover` never repeats.
+  const sample = [...(await readNewest('20')), ...(await readNewest('1', 'delete'))];
+  const kept = await withoutLost(send, sample);
+  return kept.length === sample.length ? undefined : kept;
+}
+
+async function listUndos(send: Send, from: string): Promise<ChangeSet[]> {
+  const found = new Map<string, ChangeSet>();
+  for (let to: string | undefined; ; ) {
+    const { items, isComplete } = await listChangeSets(send, { from, to, isUndo: 'true' });
+    // A change set that took long is on several pages.
+    const last = items.findLast((set) => !found.has(toKey(toListed(set))));
+    for (const set of items) found.set(toKey(toListed(set)), set);
+    if (isComplete || last === undefined) return [...found.values()];
+    to = toNextMs(last.lastAt);
+  }
+}
+
+/** A list must not wait for the writes of a larger change set. */
+const maxComparedWrites = 1_000;
+
+/** A whole undo has fewer writes than its change if that wrote a plan twice, or a plan was as before already. */
+async function covers(
+  send: Send,
+  read: ReadWrites,
+  { by, earlier = [] }: Undone<Listed>,
+  change: Listed,
+): Promise<boolean> {
+  if (change.writeCount > maxComparedWrites) return false;
+  const left = groupBy(await read(change), ({ objectId }) => objectId);
+  for (const undo of [by, ...earlier]) for (const { objectId } of await read(undo)) left.delete(objectId);
+  for (const writes of left.values()) {
+    const oldest = writes.at(-1);
+    if (oldest !== undefined && !(await isAsBefore(send, oldest))) return false;
+  }
+  return true;
+}

@@ -1,0 +1,27 @@
+import { readReason } from '../../lib/describe-problem.ts';
+import { ExplainedError } from '../../lib/explained-error.ts';
+
+/** Sends a request with `body` as JSON, again during short outages. Returns the response of any other status. */
+export type Send = (
+  method: 'GET' | 'POST' | 'PATCH',
+  path: string,
+  body?: unknown,
+  headers?: Readonly<Record<string, string>>,
+) => Promise<Response>;
+
+export const toPlanPath = (objectId: string): string => `/v1/plans/${encodeURIComponent(objectId)}`;
+
+/** The API has answered with an error. */
+export class ResponseError extends ExplainedError {
+  readonly status: number;
+
+  constructor(status: number, reason: string) {
+    super(reason);
+    this.status = status;
+  }
+}
+
+export async function toFailure(response: Response): Promise<ResponseError> {
+  const { status } = response;
+  return new ResponseError(status, await readReason(response, `Planbase responded ${status}.`));
+}

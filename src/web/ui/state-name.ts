@@ -1,3 +1,0 @@
-import { states } from '../../plan/states.ts';
-
-export const toStateName = (code = ''): string => states[code] ?? code;

@@ -1,2 +1,0 @@
-/** Whether a change set undoes another one. `src/change-sets/names.ts` makes such IDs. */
-export const isUndo = (changeSet: string): boolean => /^undo-\w{8}\./.test(changeSet);

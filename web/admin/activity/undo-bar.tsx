@@ -1,0 +1,109 @@
+import { useState } from 'preact/hooks';
+import type { Conflict } from '../../../insurance/plan-files/change-sets/undo.ts';
+import { describeConflict } from '../../../src/client/change-sets/describe.ts';
+import { count } from '../../../src/lib/count.ts';
+import { Link } from '../../ui/parts.tsx';
+import type { Event } from './events.ts';
+import { type UndoState, useUndo } from './use-undo.ts';
+
+const offers = {
+  Saved: ['change', 'Undo puts back the earlier values, and keeps later changes.'],
+  Imported: [
+    'import',
+    'Undo puts back the earlier values, deletes the plans that it added, and keeps later changes.',
+  ],
+  Created: ['change', 'Undo deletes the new plans, unless they have been edited since.'],
+  Deleted: ['deletion', 'Undo restores the plans as they were.'],
+  Reverted: ['undo', 'Undo makes the change again, and keeps later changes.'],
+} as const;
+
+const progress = { reading: 'Reading the history', checking: 'Checking for conflicts', undoing: 'Undoing' };
+
+export function UndoBar(props: {
+  readonly event: Event;
+  readonly isUndone: boolean;
+  /** The event that has undone it, at least in part. */
+  readonly undo?: Event | undefined;
+  readonly onUndone: (token: string) => void;
+}) {
+  const { undo } = props;
+  const { state, isRedo, begin, redo, stop, cancel } = useUndo(props.event, props.onUndone);
+  const [noun, offer] = offers[props.event.kind];
+  const [label, act] = chooseAction(
+    state,
+    isRedo ? 'Redo' : 'Undo',
+    props.isUndone ? 'Undo again' : `Undo this ${noun}`,
+    { begin, stop },
+  );
+  return (
+    <div class="toolbar undo">
+      <div class="outcome">
+        <div role="status">
+          {state.step === 'idle' && <small>{props.isUndone ? `This ${noun} has been undone.` : offer}</small>}
+          {'total' in state && `${progress[state.step]}…`}
+          {'lines' in state &&
+            state.lines.map((line) => (
+              <p key={line}>{isRedo ? line.replace(/^The undo/, 'The redo') : line}</p>
+            ))}
+        </div>
+        {'total' in state && (
+          <small>
+            <progress aria-label={progress[state.step]} value={state.done} max={state.total} />
+            {state.done.toLocaleString('en-US')} of {count(state.total, 'variant')}
+          </small>
+        )}
+        {'conflicts' in state && <Conflicts of={state.conflicts} />}
+      </div>
+      {state.step === 'asking' && (
+        <button type="button" onClick={cancel}>
+          Cancel
+        </button>
+      )}
+      {undo !== undefined && (state.step === 'idle' || state.step === 'ended') && (
+        <button type="button" class={props.isUndone ? 'go' : ''} onClick={() => redo(undo)}>
+          Redo this {noun}
+        </button>
+      )}
+      {/* One button for all steps, so that it keeps the focus. */}
+      <button type="button" class={props.isUndone || 'total' in state ? '' : 'go'} onClick={act}>
+        {label}
+      </button>
+    </div>
+  );
+}
+
+function chooseAction(
+  state: UndoState,
+  verb: string,
+  firstLabel: string,
+  { begin, stop }: { readonly begin: () => void; readonly stop: () => void },
+): readonly [string, () => void] {
+  if ('total' in state) return ['Stop', stop];
+  if (state.step === 'idle' || state.proceed === undefined) return [firstLabel, begin];
+  if (state.step === 'stopped') return ['Continue', state.proceed];
+  return [`${verb} ${state.conflicts.length > 0 ? 'the other plans' : 'now'}`, state.proceed];
+}
+
+const conflictsAtOnce = 20;
+
+function Conflicts({ of: conflicts }: { readonly of: readonly Conflict[] }) {
+  const [limit, setLimit] = useState(conflictsAtOnce);
+  if (conflicts.length === 0) return null;
+  return (
+    <ul aria-label="Plans that cannot be undone">
+      {conflicts.slice(0, limit).map((conflict) => (
+        <li key={conflict.plan}>
+          {describeConflict(conflict)}{' '}
+          <Link to={{ view: 'sheet', plan: conflict.objectIds[0] ?? '' }}>Open the plan</Link>
+        </li>
+      ))}
+      {conflicts.length > limit && (
+        <li>
+          <button type="button" class="link" onClick={() => setLimit(limit + conflictsAtOnce)}>
+            Show more
+          </button>
+        </li>
+      )}
+    </ul>
+  );
+}

@@ -1,0 +1,79 @@
+import { useState } from 'preact/hooks';
+import type { Send } from '../../../src/client/change-sets/history.ts';
+import { readUndone } from '../../../src/client/change-sets/undone.ts';
+import { groupBy } from '../../../src/lib/group-by.ts';
+import { useLoaded } from '../../api.ts';
+import { Failure, useTitle } from '../../ui/parts.tsx';
+import { ConsolePage } from '../console/page.tsx';
+import { fromChangeSet, toKey } from './events.ts';
+import { FilterForm, hasFilters, noFilters, toParameters } from './filters.tsx';
+import { readEvents } from './read.ts';
+import { EventRow } from './row.tsx';
+import { openSend } from './send.ts';
+import { nameDay } from './times.ts';
+
+const pageSize = 20;
+
+/** Who changed what, with Undo. */
+export function ActivityView() {
+  useTitle('Activity');
+  const [count, setCount] = useState(pageSize);
+  /** The last undo, which the list must include. */
+  const [token, setToken] = useState('');
+  const [filters, setFilters] = useState(noFilters);
+  const found = useLoaded(
+    async (signal) => {
+      const send = openSend(signal);
+      const waiting: Send = (method, path, body, headers) =>
+        send(method, path, body, { ...headers, ...(token && { 'change-token': token }) });
+      const list = await readEvents(waiting, count, await toParameters(send, filters));
+      return { ...list, filters, undone: await readUndone(waiting, list.events, fromChangeSet) };
+    },
+    JSON.stringify([count, token, filters]),
+  );
+  const { events = [], hasMore, undone } = found.value ?? {};
+  const hasOrgs = new Set(events.map(({ org }) => org)).size > 1;
+  const people = [
+    ...new Set(events.flatMap(({ single, actors }) => single?.actorName ?? single?.actor ?? actors)),
+  ].sort();
+  const nothing = hasFilters(filters) ? 'No changes match these filters.' : 'Nobody has changed a plan yet.';
+  const showUndo = (undoToken: string) => {
+    setToken(undoToken);
+    // The undo's own row must not push the open one off the list.
+    setCount((last) => last + 1);
+  };
+  return (
+    <ConsolePage title="Activity" text="Who changed what. Open a row to see its plans, or to undo it.">
+      <FilterForm applied={filters} people={people} onApply={setFilters} />
+      <Failure of={found} />
+      {(found.value?.filters === filters || found.error === undefined) && (
+        <div class="card activity" aria-busy={found.isOld && found.error === undefined}>
+          {events.length === 0 && (
+            <p class="part soft">{found.value && !found.isOld ? nothing : 'Loading…'}</p>
+          )}
+          {[...groupBy(events, ({ at }) => new Date(at).toDateString())].map(([day, ofDay]) => (
+            <section key={day}>
+              <h2>{nameDay(day)}</h2>
+              {ofDay.map((event) => (
+                <EventRow
+                  key={toKey(event)}
+                  event={event}
+                  undone={undone?.get(toKey(event))}
+                  showsOrg={hasOrgs}
+                  onUndone={showUndo}
+                />
+              ))}
+            </section>
+          ))}
+          {hasMore && (
+            <div class="toolbar">
+              <button type="button" class="link" onClick={() => setCount(count + pageSize)}>
+                Show earlier changes
+              </button>
+            </div>
+          )}
+        </div>
+      )}
+    </ConsolePage>
+  );
+}

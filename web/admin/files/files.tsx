@@ -1,0 +1,140 @@
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { count } from '../../../src/lib/count.ts';
+import type { Query } from '../../address/query.ts';
+import { listPlans, useLoaded } from '../../api.ts';
+import { useHousehold } from '../../household.ts';
+import { hasInsurance } from '../../site.ts';
+import { Long } from '../../ui/long.tsx';
+import { Link, Loaded, useTitle } from '../../ui/parts.tsx';
+import { ConsolePage } from '../console/page.tsx';
+import { listFilters, readSearch, readWords } from '../search/search.ts';
+import { CompleteYear } from './complete-year.tsx';
+import { PlanLink } from './plan-parts.tsx';
+import { Review } from './review.tsx';
+import { check, download, type FilesState, isSaving, useFiles } from './session.ts';
+import { toStatus, toTitle } from './status.ts';
+
+/** Previews and applies an import, and exports lists as workbooks that can be imported again. */
+export function Files({ query }: { readonly query: Query }) {
+  const state = useFiles();
+  useTitle('Files');
+  const [isOver, setOver] = useState(false);
+  useLayoutEffect(() => {
+    // Accepts drops anywhere on the page. Otherwise, the browser would open a file dropped beside the target, and leave the
+    // page.
+    window.ondragover = (event) => {
+      event.preventDefault();
+      setOver(true);
+    };
+    window.ondragleave = ({ relatedTarget }) => {
+      if (relatedTarget === null) setOver(false);
+    };
+    window.ondrop = (event) => {
+      event.preventDefault();
+      setOver(false);
+      check([...(event.dataTransfer?.files ?? [])]);
+    };
+    return () => {
+      window.ondragover = window.ondragleave = window.ondrop = null;
+    };
+  }, []);
+  const { files, checked } = state;
+  return (
+    <ConsolePage title={toTitle(state)} text={toStatus(state)} isLive>
+      <Failure state={state} />
+      <div class="drop card row">
+        <span>
+          {files.length === 0 ? (
+            'A workbook, a CSV table, plans in JSON, or CMS Public Use Files'
+          ) : (
+            <b>{files.map(({ name }) => name).join(', ')}</b>
+          )}
+        </span>
+        <span class="push soft wide">
+          {isOver ? 'Drop to check the files' : 'Drop files on the page, or'}
+        </span>
+        <label class="button">
+          Choose files{' '}
+          <input
+            class="hide"
+            type="file"
+            multiple
+            accept=".xlsx,.csv,.tsv,.txt,.json,.ndjson,.gz,.zip"
+            disabled={isSaving(state)}
+            onChange={({ currentTarget }) => {
+              check([...(currentTarget.files ?? [])]);
+              // So that the same file can be chosen again.
+              currentTarget.value = '';
+            }}
+          />
+        </label>
+      </div>
+      {checked !== undefined && <Review checked={checked} state={state} />}
+      <div class="file-jobs">
+        <Download query={query} state={state} />
+        {hasInsurance && <CompleteYear state={state} />}
+      </div>
+    </ConsolePage>
+  );
+}
+
+function Failure({ state: { error, isSignedOut, saved } }: { readonly state: FilesState }) {
+  if (error === undefined && (saved?.refused.length ?? 0) === 0) return null;
+  return (
+    <section class="card part note" role="alert">
+      {error !== undefined && <p>{error}</p>}
+      {isSignedOut && <p>Try again, and sign in when you are asked. Saved changes are kept.</p>}
+      <ul>
+        {saved?.refused.map(({ objectId, name, reason }) => (
+          <li key={objectId}>
+            <PlanLink objectId={objectId} name={name} /> {reason}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** Offers the list, comparison or plan that the user came from as a workbook. */
+function Download({ query, state }: { readonly query: Query; readonly state: FilesState }) {
+  const { place } = useHousehold(query);
+  const filters = listFilters(query, readWords(query)).map(({ text }) => text);
+  const ids = query.getAll('plan');
+  const words = [...ids, readWords(query), place, ...filters].filter(Boolean).join(', ');
+  const search = words === '' ? {} : ids.length > 0 ? { objectId: ids } : readSearch(query);
+  const parameters = Object.entries(search).flatMap(([name, value]) =>
+    [value].flat().map((each) => [name, `${each}`]),
+  );
+  const list = `${new URLSearchParams(parameters)}`;
+  const found = useLoaded((signal) => listPlans({ ...search, include: ['total'], limit: 1 }, signal), list);
+  return (
+    <section class="card part" aria-labelledby="download">
+      <h2 id="download">Download plans to edit</h2>
+      <p>
+        {words === '' ? 'All plans' : `The plans in your list: ${words}`}.{' '}
+        {words !== '' && <a href="#view=files">All plans</a>}{' '}
+        <Link to={{ view: '', list: 'all' }}>Choose others</Link>
+      </p>
+      <p class="soft">The workbook has every variant. Edit one of 00, 01, and 03, and the others follow.</p>
+      <Loaded of={found}>
+        {({ total = 0 }) => (
+          <button
+            type="button"
+            disabled={total === 0 || state.doing !== undefined}
+            onClick={() => download(list)}
+          >
+            Download {count(total, ids.length > 0 || 'variant' in search ? 'plan' : 'variant')}
+          </button>
+        )}
+      </Loaded>
+      {state.downloaded !== undefined && state.downloaded.left.length > 0 && (
+        <>
+          <p>These plans do not fit in a table and were left out of the file:</p>
+          <ul>
+            <Long of={state.downloaded.left}>{(text) => <li key={text}>{text}</li>}</Long>
+          </ul>
+        </>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,19 @@
+import { findVariantInId, splitVariant, toShownId } from '../../../src/plan/id.ts';
+import { Link } from '../../ui/parts.tsx';
+import { listVariants } from '../sheet/columns.ts';
+
+/** A plan's name and ID. Many plans share a name. */
+export function PlanLink({ objectId, name }: { readonly objectId: string; readonly name: string }) {
+  const id = splitVariant(toShownId(objectId)).standardId;
+  return <Link to={{ view: 'sheet', plan: objectId }}>{name === objectId ? id : `${name} (${id})`}</Link>;
+}
+
+export function InVariants({ of: objectIds }: { readonly of: readonly string[] }) {
+  const variants = objectIds.filter(findVariantInId);
+  if (variants.length === 0) return null;
+  return (
+    <small>
+      {variants.length > 1 ? 'Variants' : 'Variant'} {listVariants(variants)}
+    </small>
+  );
+}

@@ -1,0 +1,144 @@
+import { useState } from 'preact/hooks';
+import { count } from '../../../src/lib/count.ts';
+import type { components } from '../../../src/routes/generated/types.ts';
+import { client, take, toReason, useLoaded } from '../../api.ts';
+import { Link, toTime } from '../../ui/parts.tsx';
+import { inTime, refreshMs, takeNothing } from './requests.ts';
+
+type Letter = components['schemas']['DeadLetterSummary'];
+
+/** Each returns what has happened, in words. */
+type Action = () => Promise<string>;
+
+const limit = 50;
+
+const list = () =>
+  inTime((signal) => take(client.GET('/v1/dead-letters', { params: { query: { limit } }, signal })));
+
+async function redriveAll(): Promise<string> {
+  const { redriving } = await take(client.POST('/v1/dead-letter-redrives'));
+  return `Redrove ${count(redriving, 'dead letter')}. A change that is rejected again comes back here.`;
+}
+
+async function redrive({ deadLetterId }: Letter): Promise<string> {
+  await take(client.POST('/v1/dead-letters/{deadLetterId}/redrive', { params: { path: { deadLetterId } } }));
+  return 'Redrove the dead letter. If its change is rejected again, it comes back here.';
+}
+
+async function drop({ deadLetterId }: Letter): Promise<string> {
+  await takeNothing(client.DELETE('/v1/dead-letters/{deadLetterId}', { params: { path: { deadLetterId } } }));
+  return 'Dropped the dead letter.';
+}
+
+function confirmDrop({ queue, objectId }: Letter): boolean {
+  const loss =
+    queue === 'history'
+      ? 'Its revision will never reach the history.'
+      : 'Searches will miss the change until the plan is written again.';
+  return confirm(`Drop the dead letter${objectId === undefined ? '' : ` of ${objectId}`}? ${loss}`);
+}
+
+/** @param props.total how many there are, of which the oldest are listed; undefined if that is unknown */
+export function DeadLetters({ total }: { readonly total: number | undefined }) {
+  const [actions, setActions] = useState(0);
+  const [outcome, setOutcome] = useState('');
+  const { value, error } = useLoaded(list, `${actions}`, refreshMs);
+  const run = async (action: Action) => {
+    setOutcome(await action().catch(toReason));
+    setActions((done) => done + 1);
+  };
+  const letters = error === undefined ? value?.items : undefined;
+  const hasMore = value?.cursor !== undefined;
+  const [title, text] = describe(letters, hasMore, total);
+  return (
+    <section class="card dead-letters">
+      <div class="toolbar">
+        <h2>{title}</h2>
+        <small>{error === undefined ? text : `Unknown. ${error}`}</small>
+        <small role="status" class="push">
+          {outcome}
+        </small>
+        {letters !== undefined && letters.length > 0 && (
+          <button type="button" onClick={() => run(redriveAll)}>
+            Redrive all
+          </button>
+        )}
+      </div>
+      {letters !== undefined && letters.length > 0 && <LetterTable letters={letters} run={run} />}
+    </section>
+  );
+}
+
+function describe(letters: readonly Letter[] | undefined, hasMore: boolean, total: number | undefined) {
+  if (letters === undefined) return ['Dead letters', 'Loading…'];
+  if (letters.length === 0)
+    return ['No dead letters', 'A change that Elasticsearch still rejects after its retries appears here.'];
+  const remedy = 'Correct the plan or the index, then redrive.';
+  if (!hasMore) return [count(letters.length, 'dead letter'), remedy];
+  const all =
+    total !== undefined && total > limit ? count(total, 'dead letter') : `More than ${limit} dead letters`;
+  return [all, `These are the oldest ${letters.length}. ${remedy}`];
+}
+
+function LetterTable(props: { readonly letters: readonly Letter[]; readonly run: (action: Action) => void }) {
+  return (
+    <div class="scroller">
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">Plan</th>
+            <th scope="col">Queue</th>
+            <th scope="col">Reason</th>
+            <th scope="col" class="number">
+              Attempts
+            </th>
+            <th scope="col" class="number">
+              Last attempt
+            </th>
+            <th scope="col">
+              <span class="hide">Actions</span>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {props.letters.map((letter) => (
+            <LetterRow key={letter.deadLetterId} letter={letter} run={props.run} />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function LetterRow({ letter, run }: { readonly letter: Letter; readonly run: (action: Action) => void }) {
+  const { objectId, queue, reason, attempts, lastAt } = letter;
+  return (
+    <tr>
+      <th scope="row">
+        {objectId === undefined ? (
+          'Unreadable message'
+        ) : (
+          <Link to={{ view: 'sheet', list: 'all', plan: objectId }}>
+            <code>{objectId}</code>
+          </Link>
+        )}
+      </th>
+      <td>{queue}</td>
+      <td>
+        <code>{reason}</code>
+      </td>
+      <td class="number">{attempts}</td>
+      <td class="number soft">{toTime(lastAt)}</td>
+      <td class="number">
+        {objectId !== undefined && (
+          <button type="button" class="plain" onClick={() => run(() => redrive(letter))}>
+            Redrive
+          </button>
+        )}{' '}
+        <button type="button" class="plain" onClick={() => confirmDrop(letter) && run(() => drop(letter))}>
+          Drop
+        </button>
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,114 @@
+/** A test write adds a plan without rates, which no quote can find, follows it to the index, and deletes it. */
+
+import { newId } from '../../../src/client/change-sets/names.ts';
+import { withOrgPrefix } from '../../../src/plan/id.ts';
+import { client, take, toReason } from '../../api.ts';
+import { toOwner } from '../../me.ts';
+import { readMe, readToken } from '../../session.ts';
+import { askOwner } from '../console/ask-owner.ts';
+import { askIndexing, findProblem, inTime, refreshMs, takeNothing } from './requests.ts';
+import type { Indexing } from './timeline.ts';
+
+export interface TestWrite {
+  readonly objectId: string;
+  /** `left`: the API refuses to delete the plan. */
+  readonly step: 'sending' | 'following' | 'deleting' | 'ended' | 'left';
+  /** Whether the API has confirmed the write. */
+  readonly isSaved?: boolean;
+  readonly indexing?: Indexing;
+  /** Why the write, or the latest look at it, has failed. */
+  readonly failure?: string | undefined;
+}
+
+const followEveryMs = 250;
+
+const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+/** Reports each step. `stop` ends the wait for the index; the plan is still deleted. Never rejects. */
+export async function runTestWrite(report: (test: TestWrite) => void, stop: AbortSignal): Promise<void> {
+  let test: TestWrite = { objectId: `pipeline-test-${newId()}`, step: 'sending' };
+  const update = (changes: Partial<TestWrite>) => {
+    test = { ...test, ...changes };
+    report(test);
+  };
+  update({});
+  // Signing out forgets the token before it leaves the page.
+  const token = readToken() ?? '';
+  const removeAtOnce = () => void remove(test.objectId, token).catch(() => {});
+  addEventListener('pagehide', removeAtOnce);
+  let mayExist = true;
+  try {
+    const org = toOwner(readMe(), askOwner());
+    update({ objectId: withOrgPrefix(org, test.objectId) });
+    await create(org, test.objectId);
+    update({ step: 'following', isSaved: true });
+    await follow(test.objectId, update, stop);
+  } catch (error) {
+    const type = findProblem(error)?.type;
+    mayExist = type === undefined || type === 'urn:planbase:problem:outcome-unknown';
+    update({ failure: toReason(error) });
+  }
+  if (mayExist) update({ step: 'deleting' });
+  update({ step: !mayExist || (await keepRemoving(test.objectId, token)) ? 'ended' : 'left' });
+  removeEventListener('pagehide', removeAtOnce);
+}
+
+async function create(_org: string, objectId: string): Promise<void> {
+  const [year, month, day] = new Date().toISOString().split(/[-T]/);
+  const body = {
+    objectId,
+    objectType: 'plan' as const,
+    _org,
+    planName: 'Pipeline test',
+    planType: 'test',
+    creationDate: `${month}-${day}-${year}`,
+    planCostShares: {
+      objectId: `${objectId}-costs`,
+      objectType: 'membercostshare' as const,
+      _org,
+      deductible: 0,
+      copay: 0,
+    },
+    linkedPlanServices: [],
+  };
+  await inTime((signal) => take(client.POST('/v1/plans', { body, signal })));
+}
+
+async function follow(objectId: string, update: (changes: Partial<TestWrite>) => void, stop: AbortSignal) {
+  for (let looks = 1; !stop.aborted; looks++) {
+    try {
+      const indexing = await askIndexing(objectId);
+      update({ indexing, failure: undefined });
+      if (indexing.state !== 'pending') return;
+    } catch (error) {
+      update({ failure: toReason(error) });
+      if (!mayPass(error)) return;
+    }
+    await sleep(Math.min(looks * followEveryMs, refreshMs / 2));
+  }
+}
+
+function remove(objectId: string, token: string): Promise<void> {
+  const params = { path: { objectId }, header: { 'If-Match': '*' } };
+  const options = { params, headers: { authorization: `Bearer ${token}` }, keepalive: true };
+  return inTime((signal) => takeNothing(client.DELETE('/v1/plans/{objectId}', { ...options, signal })));
+}
+
+/** Tries for as long as an outage lasts. Returns whether the plan is gone. */
+async function keepRemoving(objectId: string, token: string): Promise<boolean> {
+  for (;;) {
+    try {
+      await remove(objectId, token);
+      return true;
+    } catch (error) {
+      // `If-Match: *` fails if there is no plan.
+      if (!mayPass(error)) return [404, 412].includes(findProblem(error)?.status ?? 0);
+    }
+    await sleep(refreshMs);
+  }
+}
+
+function mayPass(error: unknown): boolean {
+  const status = findProblem(error)?.status;
+  return status === undefined || status === 429 || status >= 500;
+}

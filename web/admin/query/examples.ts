@@ -1,0 +1,57 @@
+/** The example queries and the sample plan, as the contract has them. */
+
+import { tree } from '../../../src/es/generated/tree.ts';
+import { listIds } from '../../../src/plan/document/tree.ts';
+import type { Plan } from '../../../src/plan/types.ts';
+
+type Clause = { readonly [type: string]: unknown; readonly bool?: { readonly must?: readonly Clause[] } };
+
+/** The parts of the OpenAPI document that are read here. */
+export interface Contract {
+  readonly paths: {
+    readonly '/v1/search': {
+      readonly post: { readonly requestBody: { readonly content: { readonly 'application/json': Media } } };
+    };
+  };
+  readonly components: { readonly schemas: { readonly Plan: { readonly example: Plan } } };
+}
+
+interface Media {
+  readonly examples: Readonly<
+    Record<string, { readonly summary: string; readonly value: { query: Clause } }>
+  >;
+}
+
+export interface Example {
+  readonly title: string;
+  /** Such as `term + has_parent`. */
+  readonly clauses: string;
+  readonly text: string;
+}
+
+export interface Examples {
+  readonly sample: Plan;
+  readonly queries: readonly Example[];
+}
+
+/** @param org another organization than the sample's. IDs are unique across organizations, so it gets its own. */
+export function readExamples(contract: Contract, org?: string): Examples {
+  const sample = contract.components.schemas.Plan.example;
+  const ids = new Set<unknown>(listIds(tree, sample));
+  const adapt = (name: string, value: unknown) => {
+    if (org === undefined) return value;
+    if (name === '_org') return org;
+    return ids.has(value) ? `${org}:${value}` : value;
+  };
+  const { examples } = contract.paths['/v1/search'].post.requestBody.content['application/json'];
+  // That one finds the plan which the introduction of Swagger UI creates.
+  const { physical: _, ...ofSample } = examples;
+  return {
+    sample: JSON.parse(JSON.stringify(sample, adapt)),
+    queries: Object.values(ofSample).map(({ summary, value }) => ({
+      title: summary,
+      clauses: (value.query.bool?.must ?? [value.query]).flatMap(Object.keys).join(' + '),
+      text: JSON.stringify(value, adapt, 2),
+    })),
+  };
+}

@@ -1,0 +1,41 @@
+/** What Query asks the API. */
+import type { Plan } from '../../../src/plan/types.ts';
+import { baseUrl, client, take } from '../../api.ts';
+import { readMe } from '../../session.ts';
+import { withAllRelations } from './all-relations.ts';
+import { type Contract, type Examples, readExamples } from './examples.ts';
+import type { SearchResult } from './hits.ts';
+
+/** Sends the text without parsing it, so that the API judges exactly what a program would send. */
+export const search = (text: string, signal: AbortSignal): Promise<SearchResult> =>
+  take(client.POST('/v1/search', { body: {}, bodySerializer: () => withAllRelations(text), signal }));
+
+/** Returns undefined if the user has no such plan. */
+export async function readPlan(objectId: string, signal: AbortSignal) {
+  const request = client.GET('/v1/plans/{objectId}', { params: { path: { objectId } }, signal });
+  const { response } = await request;
+  return response.status === 404
+    ? undefined
+    : { plan: await take(request), etag: response.headers.get('etag') };
+}
+
+export async function loadExamples(signal: AbortSignal): Promise<Examples & { readonly isStored: boolean }> {
+  const response = await fetch(`${baseUrl}/openapi.json`, { signal });
+  if (!response.ok) throw new Error(`The examples could not be loaded: HTTP ${response.status}.`);
+  const contract: Contract = await response.json();
+  const isStored = async ({ sample }: Examples) => (await readPlan(sample.objectId, signal)) !== undefined;
+  const original = readExamples(contract);
+  if (await isStored(original)) return { ...original, isStored: true };
+  const { org = original.sample._org } = readMe();
+  if (org === original.sample._org) return { ...original, isStored: false };
+  const own = readExamples(contract, org);
+  return { ...own, isStored: await isStored(own) };
+}
+
+/** Returns when searches find it. */
+export async function addSample(sample: Plan): Promise<void> {
+  const request = client.POST('/v1/plans', { body: sample });
+  await take(request);
+  const token = (await request).response.headers.get('change-token') ?? '';
+  await take(client.GET('/v1/plans', { params: { query: { limit: 1 }, header: { 'Change-Token': token } } }));
+}

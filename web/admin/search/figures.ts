@@ -1,0 +1,35 @@
+/** What a row says about a plan, beyond its stored values. */
+import { fromCents } from '../../../insurance/rules/money.ts';
+import { toHousehold } from '../../../insurance/rules/rating/household.ts';
+import { coversPartOf, priceHousehold, toRates } from '../../../insurance/rules/rating/premium.ts';
+import type { Premium } from '../../../src/plan/types.ts';
+
+/**
+ * Returns the lowest rate of a person of 40 in any rating area, or in those of a county, at the start of the plan's year.
+ * Undefined if there is none, or if an area that might be the cheapest lacks it.
+ */
+export function findLowestRate(
+  premiums: readonly Premium[] | undefined,
+  county?: string,
+): number | undefined {
+  const person = toHousehold([{ age: 40 }]);
+  const prices = toRates(premiums)
+    .filter(({ isFirst }) => isFirst)
+    .filter((rates) => county === undefined || rates.counties.includes(county) || coversPartOf(rates, county))
+    .map((rates) => priceHousehold(rates, person));
+  const known = prices.filter((price) => typeof price === 'number');
+  return known.length === 0 || prices.includes('unknown-rate') ? undefined : fromCents(Math.min(...known));
+}
+
+/** A revision is the time of its write in microseconds. */
+export const toWriteTime = (revision: number): Date => new Date(revision / 1_000);
+
+/** Such as `10:42 AM`, `Yesterday`, `Dec 14`, or `Dec 14, 2025`. */
+export function toShortTime(time: Date, now: Date): string {
+  const yesterday = new Date(now.getFullYear(), now.getMonth(), now.getDate() - 1);
+  if (time.toDateString() === now.toDateString())
+    return time.toLocaleTimeString('en-US', { timeStyle: 'short' });
+  if (time.toDateString() === yesterday.toDateString()) return 'Yesterday';
+  const year = time.getFullYear() === now.getFullYear() ? undefined : 'numeric';
+  return time.toLocaleDateString('en-US', { month: 'short', day: 'numeric', year });
+}

@@ -1,0 +1,145 @@
+import { useId, useState } from 'preact/hooks';
+import { findVariantInId } from '../../../src/plan/id.ts';
+import { selectOnFocus } from '../../ui/select-on-focus.ts';
+import type { Column } from './columns.ts';
+import { type Editor, toCell } from './editor.ts';
+import { type Cell, type Draft, findEditOf, findTypo, putBack, typeInto } from './edits.ts';
+import { type Field, readSlot, type Slot, showValue } from './field.ts';
+import { findAbout } from './findings.ts';
+import { cellsByInput, listCellsFrom, moveFocus } from './grid.ts';
+import { pasteRange, readRange } from './paste.ts';
+
+export const toCellId = ({ field, objectIds, slot }: Cell): string =>
+  encodeURIComponent(`${field.key} ${slot?.key ?? ''} ${objectIds[0]}`);
+
+interface Typing {
+  readonly text: string;
+  readonly before: Draft;
+  readonly after: Draft;
+}
+
+/** Applies each keystroke to the draft as it was before the first, so that half-typed values leave no trace. */
+function useTyping({ plans, draft, change, isReadOnly }: Editor, cell: Cell) {
+  const [last, setLast] = useState<Typing>();
+  const [pasteError, setPasteError] = useState<string>();
+  const typing = last?.after === draft ? last : undefined;
+  const reset = (next?: Typing) => {
+    setLast(next);
+    setPasteError(undefined);
+  };
+  type On<Kind> = Kind & { readonly currentTarget: HTMLInputElement };
+  const handlers = {
+    onBlur: () => reset(),
+    onInput({ currentTarget: { value: text } }: On<Event>) {
+      const before = typing?.before ?? draft;
+      const after = typeInto(before, plans, cell, text);
+      reset({ text, before, after });
+      change(() => after);
+    },
+    onKeyDown(event: On<KeyboardEvent>) {
+      if (event.key === 'Escape') change(() => typing?.before ?? putBack(draft, plans, cell));
+      else moveFocus(event, event.currentTarget);
+    },
+    onPaste(event: On<ClipboardEvent>) {
+      const text = event.clipboardData?.getData('text/plain') ?? '';
+      if (isReadOnly || !/[\t\r\n]/.test(text)) return;
+      event.preventDefault();
+      const pasted = pasteRange(draft, plans, listCellsFrom(event.currentTarget), readRange(text));
+      reset();
+      if (typeof pasted === 'string') setPasteError(pasted);
+      else change(() => pasted);
+    },
+  };
+  return { typed: typing?.text, pasteError, handlers };
+}
+
+function Value({ text }: { readonly text: string }) {
+  const [, amount = text, rest] = /^(.+?)(,? (?:after|then) deductible)$/.exec(text) ?? [];
+  return (
+    <>
+      {amount}
+      {rest && <small>{rest}</small>}
+    </>
+  );
+}
+
+/** A text box that, without the focus, shows its value as old → new. */
+export function CellInput(props: {
+  readonly editor: Editor;
+  readonly field: Field;
+  readonly column: Column;
+  readonly slot?: Slot;
+  readonly label: string;
+}) {
+  const { editor, field, column, slot } = props;
+  const { plans, draft } = editor;
+  const cell = { ...toCell(field, column), slot };
+  const format = slot ?? field;
+  const { typed, pasteError, handlers } = useTyping(editor, cell);
+  const noteId = useId();
+  const edit = findEditOf(draft, cell);
+  const typo = findTypo(draft, cell);
+  const findings = findAbout(editor.findings, cell, plans);
+  const plan =
+    editor.edited.find(({ objectId }) => objectId === (edit ?? column.plan).objectId) ?? column.plan;
+  const value = readSlot(slot, field.read(plan));
+  const text = showValue(format, value);
+  const from = readSlot(slot, edit?.from);
+  const was = from === undefined || format.show(from) === text ? undefined : format.show(from);
+  const keepsDeductible =
+    typed !== undefined && !typo && text.endsWith(' deductible') && !/deductible/i.test(typed);
+  const earlier = editor.lastYear.find(({ objectId }) =>
+    column.objectIds.some((id) => findVariantInId(id) === findVariantInId(objectId)),
+  );
+  const notes = [was && `Was ${was}.`, ...findings.map((each) => each.text)];
+  return (
+    <>
+      <div class={`cell ${typo || findings.length > 0 ? 'bad' : edit ? 'new' : ''}`}>
+        <input
+          id={toCellId(cell)}
+          aria-label={props.label}
+          aria-describedby={noteId}
+          aria-invalid={typo !== undefined}
+          autocomplete="off"
+          readOnly={editor.isReadOnly}
+          value={typed ?? typo?.text ?? (value === undefined ? '' : text)}
+          {...selectOnFocus}
+          ref={(input) => void (input && cellsByInput.set(input, cell))}
+          {...handlers}
+        />
+        <span aria-hidden="true">
+          {was !== undefined && (
+            <del>
+              <Value text={was} />
+            </del>
+          )}{' '}
+          {edit || typo ? (
+            <b>
+              <Value text={typo?.text ?? text} />
+            </b>
+          ) : (
+            <Value text={text} />
+          )}
+        </span>
+        {(typo || findings.length > 0) && <i aria-hidden="true">!</i>}
+      </div>
+      <span id={noteId}>
+        {typo && <small class="typo">{typo.error}</small>}
+        {pasteError && (
+          <small class="hint far" role="alert">
+            {pasteError}
+          </small>
+        )}
+        {keepsDeductible && (
+          <small class="hint">The deductible still applies, unless you add “no deductible”.</small>
+        )}
+        <span hidden>{notes.filter(Boolean).join(' ')}</span>
+        {earlier && (
+          <small class="earlier">
+            {earlier.planYear}: {showValue(format, readSlot(slot, field.read(earlier)))}
+          </small>
+        )}
+      </span>
+    </>
+  );
+}

@@ -1,0 +1,233 @@
+/** The rows of cost sharing: deductibles, maximums, and services of both kinds. */
+import { byImportance } from '../../../insurance/rules/care/benefits.ts';
+import { type Price, parsePrice, toMoney, toPrice } from '../../../insurance/rules/care/cost-sharing.ts';
+import { namedServices } from '../../../insurance/rules/care/service-words.ts';
+import { present } from '../../../insurance/rules/document/make.ts';
+import { readAmount } from '../../../insurance/sheets/cells.ts';
+import { findCopayAfter, findHighestCopay } from '../../../src/plan/document/merge.ts';
+import type { Benefit, Plan } from '../../../src/plan/types.ts';
+import { type Field, type Reading, toParse, uniqueFields, withProperty } from './field.ts';
+
+export interface CostField<Value = unknown> extends Field<Value> {
+  /** Whether it is shown only on request. */
+  readonly isMinor?: boolean;
+  /** Whether an undefined value removes a whole service. */
+  readonly isService?: boolean;
+}
+
+/** A file shows whether it has decimal commas; a single `$70,50` may be a typo. */
+export const readUnrounded = (text: string): number | undefined =>
+  /\d,\d\d?(?!\d)|\de/i.test(text) ? undefined : readAmount(text);
+
+/** Refuses fractions of a cent, as in `2.0000`. */
+export const readDollars = (text: string): number | undefined =>
+  /\.\d{3}/.test(text) ? undefined : readUnrounded(text);
+
+const parseDollars = (isRequired: boolean) =>
+  toParse(readDollars, 'Enter an amount, such as $1,500.', isRequired);
+
+const amountNames = {
+  deductible: 'Deductible',
+  familyDeductible: 'Family deductible',
+  familyDeductiblePerPerson: 'Family deductible per person',
+  drugDeductible: 'Drug deductible',
+  familyDrugDeductible: 'Family drug deductible',
+  familyDrugDeductiblePerPerson: 'Family drug deductible per person',
+  outOfPocketLimit: 'Out-of-pocket maximum',
+  familyOutOfPocketLimit: 'Family maximum',
+  familyOutOfPocketLimitPerPerson: 'Family maximum per person',
+  copay: 'Copay',
+} as const;
+type AmountName = keyof typeof amountNames;
+
+const usualAmounts = ['deductible', 'familyDeductible', 'outOfPocketLimit', 'familyOutOfPocketLimit'];
+
+// `Object.keys` forgets the type of the keys.
+export const amountFields = (Object.keys(amountNames) as AmountName[]).map(
+  (name): CostField<number> => ({
+    key: `/planCostShares/${name}`,
+    name: amountNames[name],
+    isMinor: !usualAmounts.includes(name),
+    read: (plan) => plan.planCostShares[name],
+    write: (plan, value) => ({ ...plan, planCostShares: withProperty(plan.planCostShares, name, value) }),
+    show: toMoney,
+    parse: parseDollars(name === 'deductible' || name === 'copay'),
+  }),
+);
+
+function listAmountFields(plans: readonly Plan[]): CostField<number>[] {
+  // The plan-level copay is not editable if it is derived from the benefits.
+  const isDerived = plans.every(
+    (plan) => plan.benefits && plan.planCostShares.copay === findHighestCopay(plan),
+  );
+  return amountFields
+    .filter(({ name }) => name !== amountNames.copay || !isDerived)
+    .map((field) =>
+      plans.some((plan) => field.read(plan) !== undefined) ? { ...field, isMinor: false } : field,
+    );
+}
+
+/** An object's ID starts with its variant's ID, so variants share only the ending, such as `:physical`. */
+export const toCommonId = (plan: Plan, objectId: string): string =>
+  objectId.startsWith(`${plan.objectId}:`) ? objectId.slice(plan.objectId.length) : objectId;
+
+const toOwnId = (plan: Plan, id: string): string => (id.startsWith(':') ? plan.objectId + id : id);
+
+/** Uses the filed text only if there is neither a copay nor coinsurance. */
+function toCellPrice({ covered = true, copay, coinsurance, per, deductibleApplies, text }: Price): Price {
+  if (!covered) return { covered };
+  if (copay === undefined && coinsurance === undefined) return present({ covered, text });
+  return present({ covered, copay, coinsurance, per, deductibleApplies: deductibleApplies ?? 'no' });
+}
+
+function parseCellPrice(text: string, shown: Price | undefined): Reading<Price> {
+  // For a copay, a bare number means dollars, as in a file's copay column.
+  const isCopay = shown?.copay !== undefined && shown.coinsurance === undefined;
+  const price = parsePrice(text) ?? (isCopay ? parsePrice(`$${text}`) : undefined);
+  if (price === undefined)
+    return { error: 'Enter $25, 30% after deductible, $5 and 50%, No charge, or Not covered.' };
+  // An amount keeps the terms that the text does not mention. Words such as "No charge" are a whole price.
+  const terms = present({
+    deductibleApplies: shown?.deductibleApplies,
+    per: price.copay ? shown?.per : undefined,
+  });
+  return { value: toCellPrice({ ...(/\d/.test(text) && terms), ...price }) };
+}
+
+function withPrice(benefit: Benefit, price: Price): Benefit {
+  const { copay, coinsurance, per, deductibleApplies, text, otherTiers, ...kept } = benefit;
+  if (price.covered === false) return { ...kept, covered: false };
+  return { ...kept, text: toPrice(price), ...price, ...present({ otherTiers }) };
+}
+
+const usualServices = [
+  'primary-care',
+  'specialist',
+  'urgent-care',
+  'emergency-room',
+  'hospital-stay',
+  'generic-drugs',
+  'preferred-brand-drugs',
+  'specialty-drugs',
+];
+
+/** @param id its code or, without one, what `toCommonId` returns */
+export function toBenefitField(id: string, { name, code }: Pick<Benefit, 'name' | 'code'>): CostField<Price> {
+  const isIt = (plan: Plan) => (each: Benefit) => (each.code ?? toCommonId(plan, each.objectId)) === id;
+  return {
+    key: `/benefits/${id}`,
+    origin: { kind: 'benefit', id, name, ...present({ code }) },
+    name: namedServices.find((each) => each.code === code)?.name ?? name,
+    isMinor: !usualServices.includes(code ?? ''),
+    isService: true,
+    read(plan) {
+      const benefit = plan.benefits?.find(isIt(plan));
+      return benefit && toCellPrice(benefit);
+    },
+    write(plan, price) {
+      const { benefits: stored = [], _org } = plan;
+      const at = stored.findIndex(isIt(plan));
+      const objectId = toOwnId(plan, code === undefined ? id : `:${code}`);
+      const benefit = stored[at] ?? {
+        _org,
+        objectId,
+        objectType: 'benefit',
+        name,
+        covered: true,
+        ...present({ code }),
+      };
+      const benefits = stored.toSpliced(
+        at < 0 ? stored.length : at,
+        1,
+        ...(price ? [withPrice(benefit, price)] : []),
+      );
+      const copay = findCopayAfter(plan, { benefits });
+      return { ...plan, benefits, planCostShares: { ...plan.planCostShares, copay } };
+    },
+    show: (price) => toPrice(price).replaceAll(/ copay| coinsurance/g, ''),
+    parse: parseCellPrice,
+  };
+}
+
+type Linked = Plan['linkedPlanServices'][number];
+
+function makeLinked({ _org }: Plan, objectId: string, name: string): Linked {
+  // The last part of an imported plan's IDs has no colon.
+  const costs = {
+    objectId: `${objectId}-costs`,
+    objectType: 'membercostshare',
+    copay: 0,
+    deductible: 0,
+  } as const;
+  return {
+    _org,
+    objectId,
+    objectType: 'planservice',
+    linkedService: { _org, objectId: `${objectId}-name`, objectType: 'service', name },
+    planserviceCostShares: { _org, ...costs },
+  };
+}
+
+/** Returns the name, the copay and the deductible of one of the `linkedPlanServices`. */
+export function toLinkedFields(id: string, title: string) {
+  const key = `/linkedPlanServices/${id}`;
+  const origin = { kind: 'linked', id, name: title } as const;
+  const find = (plan: Plan) => plan.linkedPlanServices.find(({ objectId }) => objectId === toOwnId(plan, id));
+  const replace = (plan: Plan, ...services: Linked[]): Plan => {
+    const all = plan.linkedPlanServices;
+    const stored = find(plan);
+    return {
+      ...plan,
+      linkedPlanServices: all.toSpliced(stored ? all.indexOf(stored) : all.length, 1, ...services),
+    };
+  };
+  const name: CostField<string> = {
+    key,
+    name: title,
+    origin,
+    isService: true,
+    read: (plan) => find(plan)?.linkedService.name,
+    write(plan, value) {
+      if (value === undefined) return replace(plan);
+      const service = find(plan) ?? makeLinked(plan, toOwnId(plan, id), value);
+      return replace(plan, { ...service, linkedService: { ...service.linkedService, name: value } });
+    },
+    show: String,
+    parse: toParse(String, 'Enter the name of the service.', true),
+  };
+  const toAmount = (member: 'copay' | 'deductible'): CostField<number> => ({
+    key: `${key}/planserviceCostShares/${member}`,
+    name: `${title}, ${member}`,
+    origin,
+    read: (plan) => find(plan)?.planserviceCostShares[member],
+    write(plan, value) {
+      const service = find(plan);
+      if (service === undefined || value === undefined) return plan;
+      const planserviceCostShares = { ...service.planserviceCostShares, [member]: value };
+      return replace(plan, { ...service, planserviceCostShares });
+    },
+    show: toMoney,
+    parse: parseDollars(true),
+  });
+  const parts = [toAmount('copay'), toAmount('deductible')] as const;
+  return [{ ...name, parts }, ...parts] as const;
+}
+
+/** Returns the rows that any of these plans has, in the order of the sheet. */
+export function listCostFields(plans: readonly Plan[]): CostField[] {
+  const benefits = plans
+    .flatMap((plan) =>
+      (plan.benefits ?? []).map((each) => ({ ...each, id: each.code ?? toCommonId(plan, each.objectId) })),
+    )
+    .toSorted(byImportance);
+  const linked = plans.flatMap((plan) =>
+    plan.linkedPlanServices.flatMap<CostField>(({ objectId, linkedService }) =>
+      toLinkedFields(toCommonId(plan, objectId), linkedService.name),
+    ),
+  );
+  return uniqueFields<CostField>([
+    ...listAmountFields(plans),
+    ...benefits.map((each) => toBenefitField(each.id, each)),
+    ...linked,
+  ]);
+}

@@ -1,0 +1,57 @@
+/** Reads the markets that a change affects, to show its effect on tax credits. */
+import { useMemo } from 'preact/hooks';
+import { type MarketReader, readMarkets } from '../../../insurance/plan-files/read-markets.ts';
+import {
+  type CreditEffect,
+  findCreditEffect,
+  listAffectedMarkets,
+} from '../../../insurance/rules/checks/credit-effect.ts';
+import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
+import type { Plan } from '../../../src/plan/types.ts';
+import { client, toReason, useLoaded } from '../../api.ts';
+import { hasInsurance } from '../../site.ts';
+import { readPlans, takeIfFound } from './store.ts';
+
+/** Only then does the sheet speak of shoppers, quotes, and tax credits. */
+export const mayBeQuoted = (plans: readonly Plan[]): boolean =>
+  hasInsurance && plans.some(({ premiums }) => premiums?.length);
+
+const reader: MarketReader = {
+  readDeclaration({ org, state, planYear }) {
+    const params = { path: { state, planYear }, query: { org, hasOptionalPlans: true } };
+    return takeIfFound(client.GET('/v1/markets/{state}/{planYear}', { params }));
+  },
+  readPlans: async (objectIds) => (await readPlans(objectIds)).map(({ plan }) => plan),
+};
+
+const toUnknown = (reason: string): CreditEffect => ({
+  mayChange: true,
+  lines: [`The effect on tax credits is unknown. ${reason}`],
+});
+
+export async function readCreditEffect(changes: readonly PlanChange[]): Promise<CreditEffect> {
+  try {
+    const markets = await readMarkets(reader, listAffectedMarkets(changes)).catch(toReason);
+    return typeof markets === 'string' ? toUnknown(markets) : findCreditEffect(changes, markets);
+  } catch {
+    // The API has not seen edited JSON yet.
+    return toUnknown('The plan may not be valid.');
+  }
+}
+
+/** Returns whether to go on. Asks only if tax credits may change. */
+export async function confirmCredits(question: string, changes: readonly PlanChange[]): Promise<boolean> {
+  const { mayChange, lines } = await readCreditEffect(changes);
+  return !mayChange || confirm([question, ...lines].join('\n\n'));
+}
+
+/** Reads each market once, however often the changes are edited. Returns undefined meanwhile. */
+export function useCreditEffect(changes: readonly PlanChange[]): CreditEffect | undefined {
+  const names = useMemo(() => listAffectedMarkets(changes), [changes]);
+  const { value, error, isOld } = useLoaded(() => readMarkets(reader, names), JSON.stringify(names));
+  return useMemo(() => {
+    if (names.length === 0) return findCreditEffect(changes, []);
+    if (error !== undefined) return toUnknown(error);
+    return value === undefined || isOld ? undefined : findCreditEffect(changes, value);
+  }, [changes, value, error, isOld]);
+}

@@ -1,0 +1,57 @@
+import { count } from '../../../src/lib/count.ts';
+import type { Editor } from './editor.ts';
+import { nameCell } from './edits.ts';
+import { groupFindings, listCellsOf, listRemedies } from './findings.ts';
+
+const maxShown = 8;
+const sentenceEnd = /(?<=\.) /;
+
+export function FindingList({ editor }: { readonly editor: Editor }) {
+  const { findings, draft, plans, cells, change, show } = editor;
+  const items = groupFindings(findings, draft, plans);
+  return (
+    <section class={findings.length > 0 ? 'card side note' : 'card side'} aria-label="Checks">
+      <h2 aria-live="polite">
+        {findings.length > 0 ? `${count(items.length, 'thing')} to check` : 'Nothing to check'}
+      </h2>
+      {findings.length === 0 && (
+        <p class="soft">The checks found no problem. They can’t catch a wrong value that looks plausible.</p>
+      )}
+      <ul>
+        {items.slice(0, maxShown).map(([finding, ...more]) => {
+          if (finding === undefined) return null;
+          const remedies = listRemedies(finding, draft, plans, cells);
+          const [cell] = listCellsOf(finding, cells, plans);
+          const [first, ...rest] = finding.text.split(sentenceEnd);
+          return (
+            <li key={`${finding.service} ${finding.text}`}>
+              {finding.severity === 'illegal' ? <b>{first}</b> : first}{' '}
+              {[...rest, ...more.map(({ text }) => text.split(sentenceEnd)[0])].join(' ')}
+              <span class="row">
+                {remedies.map((remedy) => (
+                  <button
+                    key={remedy.label}
+                    type="button"
+                    class="link"
+                    onClick={() => {
+                      change(() => remedy.draft);
+                      if (cell) show(cell);
+                    }}
+                  >
+                    {remedy.label}
+                  </button>
+                ))}
+                {cell && remedies.length === 0 && (
+                  <button type="button" class="link" onClick={() => show(cell)}>
+                    Go to {nameCell(cell)}
+                  </button>
+                )}
+              </span>
+            </li>
+          );
+        })}
+        {items.length > maxShown && <li>And {items.length - maxShown} more. Their cells are marked.</li>}
+      </ul>
+    </section>
+  );
+}

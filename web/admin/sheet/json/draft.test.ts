@@ -1,0 +1,39 @@
+import { expect, test } from 'bun:test';
+import type { Plan } from '../../../../src/plan/types.ts';
+import sample from '../../../../test/fixtures/plan.json' with { type: 'json' };
+import { applyJson, checkJson, settleJson } from './draft.ts';
+import { toText } from './text.ts';
+
+const benefit = { objectId: 'b', name: 'Visit', covered: true, copay: 20, text: '$20' };
+// Some of these are invalid on purpose.
+const toPlan = (changes: object) => ({ ...sample, benefits: [benefit], ...changes }) as unknown as Plan;
+const base = toPlan({});
+const edit = (changes: object) => ({
+  objectId: base.objectId,
+  base: toText(base),
+  text: toText(toPlan(changes)),
+});
+
+test.each([
+  [true, 'HMO'],
+  [false, 'PPO'],
+])('settling a conflict keeps the other changes of both sides: mine %p', (keepsMine, planType) => {
+  const json = edit({ planType: 'HMO', planName: 'Mine' });
+  const stored = [toPlan({ planType: 'PPO', issuer: 'Theirs' })];
+  expect(applyJson(json, stored).conflicts).toMatchObject([{ path: '/planType' }]);
+  expect(applyJson(settleJson(json, stored, keepsMine), stored)).toEqual({
+    plan: toPlan({ planType, planName: 'Mine', issuer: 'Theirs' }),
+    conflicts: [],
+  });
+});
+
+test('a new copay drops the text that states the old one', () => {
+  const { plan } = applyJson(edit({ benefits: [{ ...benefit, copay: 45 }] }), [base]);
+  expect(plan).toEqual(toPlan({ benefits: [{ ...benefit, copay: 45, text: undefined }] }));
+});
+
+test('a plan on which the rules fail goes to the API as it was typed', () => {
+  const changes = { benefits: [null], planCostShares: null };
+  expect(applyJson(edit(changes), [base]).plan).toEqual(toPlan(changes));
+  expect(checkJson(toPlan(changes), [base])).toEqual([]);
+});

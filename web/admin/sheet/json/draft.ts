@@ -1,0 +1,61 @@
+/** What an edited JSON text would store, given what others have saved meanwhile. */
+import { dropOutdatedTexts } from '../../../../insurance/rules/care/outdated-texts.ts';
+import { checkChanges } from '../../../../insurance/rules/checks/check-changes.ts';
+import type { EditFinding } from '../../../../insurance/rules/checks/finding.ts';
+import { type Conflict, mergePlans } from '../../../../src/plan/document/merge.ts';
+import type { Plan } from '../../../../src/plan/types.ts';
+import { type Mistake, readText, toText } from './text.ts';
+
+export interface JsonDraft {
+  /** Empty for a new plan, like `base`. */
+  readonly objectId: string;
+  /** The text of the stored plan that the user has edited. */
+  readonly base: string;
+  readonly text: string;
+}
+
+export interface Outcome {
+  readonly mistake?: Mistake;
+  /** With theirs in each conflict. Undefined if the text is too far from a plan to be merged, or the plan is deleted. */
+  readonly plan?: Plan;
+  readonly conflicts: readonly Conflict[];
+}
+
+/** The rules expect a valid plan. Another one gets its errors from the API. */
+function ifValid<Value>(apply: () => Value): Value | undefined {
+  try {
+    return apply();
+  } catch {
+    return undefined;
+  }
+}
+
+export function applyJson(json: JsonDraft, plans: readonly Plan[], keepsMine = false): Outcome {
+  const { plan: mine, mistake } = readText(json.text, json.objectId);
+  if (mistake !== undefined) return { mistake, conflicts: [] };
+  const theirs = plans.find(({ objectId }) => objectId === json.objectId);
+  if (theirs === undefined) return { conflicts: [] };
+  const base: Plan = JSON.parse(json.base);
+  ifValid(() => dropOutdatedTexts(base, mine));
+  if (toText(theirs) === json.base) return { plan: mine, conflicts: [] };
+  const merge = () => (keepsMine ? mergePlans(base, theirs, mine) : mergePlans(base, mine, theirs));
+  return ifValid(merge) ?? { conflicts: [] };
+}
+
+/** Brings the others' changes into the text, and decides all conflicts one way. */
+export function settleJson(json: JsonDraft, plans: readonly Plan[], keepsMine: boolean): JsonDraft {
+  const stored = plans.find(({ objectId }) => objectId === json.objectId);
+  const { plan } = applyJson(json, plans, keepsMine);
+  if (stored === undefined || plan === undefined || toText(stored) === json.base) return json;
+  return { ...json, base: toText(stored), text: toText(plan) };
+}
+
+/** Returns the findings of all variants with the edited one. They lead to no cell. */
+export function checkJson(edited: Plan, plans: readonly Plan[]): EditFinding[] {
+  const changes = plans.map((before) => ({
+    before,
+    after: before.objectId === edited.objectId ? edited : before,
+  }));
+  const findings = ifValid(() => checkChanges(changes)) ?? [];
+  return findings.map(({ code, severity, text }) => ({ code, severity, text, objectIds: [] }));
+}

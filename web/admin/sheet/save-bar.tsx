@@ -1,0 +1,182 @@
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { mayMoveBenchmark } from '../../../insurance/rules/checks/credit-effect.ts';
+import { count } from '../../../src/lib/count.ts';
+import { groupBy } from '../../../src/lib/group-by.ts';
+import { listVariants } from './columns.ts';
+import { type Conflict, settle } from './conflicts.ts';
+import { confirmCredits, mayBeQuoted, useCreditEffect } from './credits.ts';
+import { describeOwnCopay } from './describe.ts';
+import type { Editor } from './editor.ts';
+import { emptyDraft, isDirty, nameCell } from './edits.ts';
+import { readSlot, showValue } from './field.ts';
+import { JsonConflicts } from './json/conflicts.tsx';
+import { isRateField } from './rate-fields.ts';
+import type { TabStorage } from './tab-storage.ts';
+import type { Writes } from './use-writes.tsx';
+import type { Transaction } from './writes.ts';
+
+/** Returns a reference for the form that Ctrl+S or Command+S submits. */
+function useSaveKey() {
+  const form = useRef<HTMLFormElement>(null);
+  useLayoutEffect(() => {
+    const onKey = (event: KeyboardEvent) => {
+      if (
+        !(event.ctrlKey || event.metaKey) ||
+        event.altKey ||
+        event.shiftKey ||
+        event.key.toLowerCase() !== 's'
+      )
+        return;
+      event.preventDefault();
+      if (document.querySelector('dialog[open]') === null) form.current?.requestSubmit();
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, []);
+  return form;
+}
+
+/** Stays in view while there are edits, or a result to show. */
+export function SaveBar(props: {
+  readonly editor: Editor;
+  readonly writes: Writes;
+  readonly reason: TabStorage;
+  readonly prepare: (reason: string) => Promise<Transaction | undefined>;
+  /** The result of the last write. */
+  readonly children: ComponentChildren;
+}) {
+  const { editor, writes } = props;
+  const { draft, change, changes, findings, jsonOutcome } = editor;
+  const { edits, typos } = draft;
+  const { isBusy, isLocked } = writes;
+  const conflicts = isLocked ? [] : editor.conflicts;
+  const effect = useCreditEffect(changes);
+  const showsEffect = edits.some(({ field }) => isRateField(field)) || changes.some(mayMoveBenchmark);
+  const ownCopay = changes.map(describeOwnCopay).find(Boolean);
+  const toCorrect = typos[0]
+    ? `“${nameCell(typos[0])}”`
+    : jsonOutcome?.mistake && `line ${jsonOutcome.mistake.line}`;
+  const maySave = !isLocked && !toCorrect && conflicts.length === 0 && !jsonOutcome?.conflicts.length;
+  const form = useSaveKey();
+  const save = (reason: string) =>
+    writes.run('Saved', async () => {
+      // The keyboard can be quicker than the effect on credits.
+      const isInformed = effect !== undefined || (await confirmCredits('Save these changes?', changes));
+      return isInformed ? props.prepare(reason) : undefined;
+    });
+  useLayoutEffect(() => {
+    // The bar must not come to cover the cell that is being edited.
+    if (document.activeElement?.matches('.cell input'))
+      document.activeElement.scrollIntoView({ block: 'nearest' });
+  }, [isDirty(draft), showsEffect]);
+  const discard = () => change(() => emptyDraft);
+  if (!isDirty(draft) && !isBusy && writes.report === undefined) return null;
+  const variantCount = draft.json ? 1 : new Set(edits.map(({ objectId }) => objectId)).size;
+  const changeCount = new Set(edits.map(({ field, from, to }) => JSON.stringify([field.key, from, to]))).size;
+  return (
+    <section class="card save" aria-label="Save">
+      {props.children}
+      {isBusy && !isDirty(draft) && <p role="status">Working…</p>}
+      <Conflicts
+        of={conflicts}
+        onSettle={(own, keepsMine) =>
+          change((last) =>
+            own.reduce((next, conflict) => settle(next, editor.plans, conflict, keepsMine), last),
+          )
+        }
+      />
+      {!isLocked && <JsonConflicts editor={editor} />}
+      {ownCopay && !isLocked && (
+        <p class="report" role="status">
+          {ownCopay}
+        </p>
+      )}
+      {showsEffect && !isLocked && (
+        <p class="report" role="status">
+          {effect?.lines.join(' ') ?? 'Checking the effect on tax credits…'}
+        </p>
+      )}
+      {isDirty(draft) && (
+        <form
+          ref={form}
+          class="row"
+          onSubmit={(event) => {
+            event.preventDefault();
+            if (maySave) void save(`${new FormData(event.currentTarget).get('reason')}`.trim());
+          }}
+        >
+          <p>
+            <b>
+              {draft.json ? 'Edited JSON' : count(changeCount, 'change')}
+              {editor.plans.length > 1 && ` in ${count(variantCount, 'variant')}`}
+            </b>
+            <small>
+              {toCorrect
+                ? `Correct ${toCorrect} first.`
+                : mayBeQuoted(editor.edited) && 'Quotes use them as soon as you save.'}
+            </small>
+          </p>
+          <input
+            name="reason"
+            defaultValue={props.reason.read()}
+            onInput={({ currentTarget }) => props.reason.write(currentTarget.value)}
+            aria-label="Reason"
+            maxLength={500}
+            autocomplete="off"
+            placeholder="Why? For example: the insurer’s correction"
+          />
+          <button type="button" disabled={isLocked} onClick={discard}>
+            Discard
+          </button>
+          <button
+            type="submit"
+            aria-keyshortcuts="Control+S Meta+S"
+            title="Ctrl+S"
+            class="go"
+            disabled={!maySave || effect === undefined}
+          >
+            {isBusy ? 'Saving…' : findings.length > 0 ? 'Save anyway' : 'Save'}
+          </button>
+        </form>
+      )}
+    </section>
+  );
+}
+
+function Conflicts(props: {
+  readonly of: readonly Conflict[];
+  readonly onSettle: (conflicts: readonly Conflict[], keepsMine: boolean) => void;
+}) {
+  const cells = [...groupBy(props.of, ({ field, theirs, to }) => JSON.stringify([field.key, theirs, to]))];
+  return (
+    <>
+      {cells.map(([key, own]) => {
+        const [first] = own;
+        if (first === undefined) return null;
+        const format = first.slot ?? first.field;
+        const [from, theirs, to] = [first.from, first.theirs, first.to].map((each) =>
+          readSlot(first.slot, each),
+        );
+        const variants = listVariants(own.map(({ objectId }) => objectId));
+        return (
+          <div key={key} class="row report failed">
+            <p role="alert">
+              Someone else {theirs === undefined ? 'removed' : 'changed'} <b>{nameCell(first)}</b>
+              {variants && ` (${variants})`}
+              {theirs !== undefined && theirs !== from && ` to ${format.show(theirs)}`} while you were
+              editing. Yours is {showValue(format, to)}. Nothing is saved yet.
+              {first.slot && ' Your choice applies to all your changes in this area.'}
+            </p>
+            <button type="button" onClick={() => props.onSettle(own, false)}>
+              Keep theirs
+            </button>
+            <button type="button" onClick={() => props.onSettle(own, true)}>
+              Keep mine
+            </button>
+          </div>
+        );
+      })}
+    </>
+  );
+}

@@ -1,0 +1,121 @@
+/** The sheet's requests. */
+
+import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
+import { PlanbaseError } from '../../../packages/planbase-client/index.ts';
+import { readEach } from '../../../src/client/change-sets/history.ts';
+import { findVariantInId, listVariantIds, parseObjectId, toPriorYearId } from '../../../src/plan/id.ts';
+import type { Plan } from '../../../src/plan/types.ts';
+import { take } from '../../api.ts';
+import { planbase } from '../../client.ts';
+import { toOwner } from '../../me.ts';
+import { ProblemError } from '../../problem.ts';
+import { readMe } from '../../session.ts';
+import { askOwner } from '../console/ask-owner.ts';
+import { isVariant } from './columns.ts';
+import { groupSaves, hasWhole, type Revision, type Save, type Written } from './saves.ts';
+import type { Stored, Transaction } from './writes.ts';
+
+type Answer<Value> = Promise<{ data?: Value; error?: unknown; response: Response }>;
+
+export async function takeIfFound<Value>(request: Answer<Value>): Promise<Value | undefined> {
+  return (await request).response.status === 404 ? undefined : take(request);
+}
+
+/** Someone is waiting for these reads. */
+const reader = planbase.with({ retries: 2 });
+/** The sheet offers Retry, which also works after a reload. The wait lets the next search find the change. */
+const writer = planbase.with({ retries: 0, timeoutMs: 30_000, headers: { prefer: 'wait=5' } });
+
+const read = (objectId: string) => reader.plans.find(objectId);
+
+/** Returns those that exist. It asks for each by its ID, because a search could lag and miss one. */
+export async function readPlans(objectIds: readonly string[]): Promise<Stored[]> {
+  return (await readEach(objectIds, read)).filter((stored) => stored !== undefined);
+}
+
+export async function readVariants(objectId: string): Promise<Stored[]> {
+  const opened = await read(objectId);
+  if (opened !== undefined && !isVariant(opened.plan)) return [opened];
+  if (parseObjectId(objectId) === undefined) return [];
+  return (await readPlans(listVariantIds(objectId))).filter(({ plan }) => isVariant(plan));
+}
+
+export async function readLastYear(objectId: string): Promise<Plan[]> {
+  const earlier = toPriorYearId(objectId);
+  return earlier === undefined ? [] : (await readVariants(earlier)).map(({ plan }) => plan);
+}
+
+const kinds = { created: 'create', replaced: 'change', deleted: 'delete' } as const;
+
+/**
+ * Returns the writes that changed something.
+ *
+ * @param id of the change set. A transaction that is sent again with it applies once.
+ */
+export async function transact(id: string, { reason, writes }: Transaction): Promise<Written[]> {
+  const sent = writer.change({ id, reason }).transact(writes, { idempotencyKey: id, updatesBenchmark: true });
+  const { items } = await sent.catch((error) => {
+    if (!(error instanceof PlanbaseError) || error.mayBeStored) throw error;
+    throw new ProblemError(error.message, { ...error.problem, status: error.status });
+  });
+  return items.flatMap(({ objectId, outcome, revision }, at) => {
+    const previous = writes[at]?.action === 'undo' ? undefined : writes[at]?.revision;
+    return outcome === 'unchanged'
+      ? []
+      : { objectId, revision, changeSet: id, kind: kinds[outcome], previous };
+  });
+}
+
+/**
+ * Returns the newest `count` saves, and whether there are more.
+ *
+ * @param changeToken a write that the history must include
+ */
+export async function readSaves(
+  objectId: string,
+  plans: readonly Plan[],
+  changeToken: number,
+  count: number,
+): Promise<{ readonly saves: readonly Save[]; readonly hasMore: boolean }> {
+  const hasVariants = plans.length === 0 ? findVariantInId(objectId) !== undefined : plans.some(isVariant);
+  const filter = { objectId: hasVariants ? listVariantIds(objectId) : [objectId], limit: 100 };
+  const headers = changeToken > 0 ? { 'change-token': `${changeToken}` } : {};
+  const list = async (names: { readonly hasNames?: true }) => {
+    const revisions: Revision[] = [];
+    for await (const { items } of reader.with({ headers }).pages('/v1/revisions', { ...filter, ...names })) {
+      revisions.push(...items);
+      if (hasWhole(groupSaves(revisions), count)) break;
+    }
+    return groupSaves(revisions);
+  };
+  const saves = await list({ hasNames: true }).catch((error) => {
+    if (error instanceof PlanbaseError && error.code === 'server-too-old') return list({});
+    throw error;
+  });
+  return { saves: saves.slice(0, count), hasMore: saves.length > count };
+}
+
+async function readAt(objectId: string, revision: number | undefined): Promise<Plan | undefined> {
+  if (revision === undefined) throw new Error('The history no longer has the earlier version.');
+  const params = { path: { objectId, revision } };
+  return (
+    (await take(reader.http.GET('/v1/plans/{objectId}/revisions/{revision}', { params }))).plan ?? undefined
+  );
+}
+
+export async function readChanges(writes: readonly Written[]): Promise<PlanChange[]> {
+  const changes: PlanChange[] = [];
+  // One variant at a time, because an organization may send only so many requests at once.
+  for (const { objectId, revision, previous, kind } of writes.toSorted((a, b) =>
+    a.objectId.localeCompare(b.objectId),
+  )) {
+    const [before, after] = await Promise.all([
+      kind === 'create' ? undefined : readAt(objectId, previous),
+      kind === 'delete' ? undefined : readAt(objectId, revision),
+    ]);
+    changes.push({ before, after });
+  }
+  return changes;
+}
+
+export const findOwnOrg = async (): Promise<string> => toOwner(readMe(), askOwner());

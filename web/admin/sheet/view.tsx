@@ -1,0 +1,201 @@
+/** One plan with all its variants, to edit. `editor.ts` works out what is shown, and `actions.ts` saves it. */
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { toPriorYearId, withoutVariant } from '../../../src/plan/id.ts';
+import type { Query } from '../../address/query.ts';
+import { toReason, useLoaded } from '../../api.ts';
+import { mayHave } from '../../session.ts';
+import { Band } from '../../ui/band.tsx';
+import { Failure, Loaded, useTitle } from '../../ui/parts.tsx';
+import { Sheet } from '../../ui/sheet.tsx';
+import { prepareDelete, prepareJson, prepareSave, prepareUndo } from './actions.ts';
+import { toCellId } from './cell.tsx';
+import { isVariant } from './columns.ts';
+import { CreateForm } from './create-form.tsx';
+import { type Editor, evaluate, layOut } from './editor.ts';
+import { type Cell, emptyDraft, isDirty } from './edits.ts';
+import { FindingList } from './finding-list.tsx';
+import { History } from './history.tsx';
+import { PasteForm } from './json/paste-form.tsx';
+import { JsonTab } from './json/tab.tsx';
+import { BackToPlans, PlanBand } from './plan-band.tsx';
+import { SaveBar } from './save-bar.tsx';
+import type { Written } from './saves.ts';
+import styles from './sheet.css' with { type: 'text' };
+import { readLastYear, readVariants } from './store.ts';
+import { findTab, type Tab, Tabs } from './tabs.tsx';
+import { useDraft } from './use-draft.ts';
+import { useWrites, WriteReport } from './use-writes.tsx';
+import type { Stored } from './writes.ts';
+
+/** The styles come with this script, because every shopper loads `style.css`. */
+function useStyles(): void {
+  useLayoutEffect(() => {
+    const own = new CSSStyleSheet();
+    own.replaceSync(styles);
+    document.adoptedStyleSheets = [...document.adoptedStyleSheets, own];
+    return () => {
+      document.adoptedStyleSheets = document.adoptedStyleSheets.filter((each) => each !== own);
+    };
+  }, []);
+}
+
+export function SheetView({ query }: { readonly query: Query }) {
+  useStyles();
+  const objectId = query.get('plan');
+  return (
+    <div class="plan-sheet">
+      {objectId === null ? <NewPlan /> : <StoredPlan key={objectId} objectId={objectId} />}
+    </div>
+  );
+}
+
+function NewPlan() {
+  useTitle('New plan');
+  return (
+    <>
+      <Band
+        lead={<BackToPlans />}
+        title="New plan"
+        text="To start with the values of another plan, open that plan and select Copy."
+      />
+      <div class="overlap new-plan">
+        <section class="card part plan-form">
+          <h2>Start with an empty plan</h2>
+          <CreateForm originals={[]} />
+        </section>
+        <section class="card part plan-form">
+          <h2>Or paste a plan’s JSON</h2>
+          <PasteForm />
+        </section>
+      </div>
+    </>
+  );
+}
+
+function StoredPlan({ objectId }: { readonly objectId: string }) {
+  const found = useLoaded(() => readVariants(objectId), objectId);
+  return <Loaded of={found}>{(stored) => <PlanSheet objectId={objectId} opened={stored} />}</Loaded>;
+}
+
+/** Keeps the variants as they were last read. */
+function useVariants(objectId: string, opened: readonly Stored[]) {
+  const [stored, setStored] = useState(opened);
+  const [error, setError] = useState<string>();
+  const read = async () => {
+    const current = await readVariants(objectId);
+    setStored(current);
+    setError(undefined);
+    return current;
+  };
+  const reload = () =>
+    read().catch((thrown) => setError(`The values below may be out of date. ${toReason(thrown)}`));
+  const plans = useMemo(() => stored.map(({ plan }) => plan), [stored]);
+  return { plans, lastRead: findNewest(stored), error, read, reload };
+}
+
+const findNewest = (items: readonly (Stored | Written)[]) =>
+  Math.max(0, ...items.map(({ revision }) => revision));
+
+interface Place {
+  readonly tab: Tab;
+  readonly showsJson?: boolean;
+  readonly cell?: Cell;
+  readonly takesFocus?: boolean;
+}
+
+function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly opened: readonly Stored[] }) {
+  const { plans, lastRead, error, read, reload } = useVariants(objectId, opened);
+  // Any variant's ID opens the same sheet.
+  const name = opened.every(({ plan }) => isVariant(plan)) ? withoutVariant(objectId) : objectId;
+  const { draft, setDraft, reason } = useDraft(name);
+  const [lastWritten, setLastWritten] = useState(0);
+  const writes = useWrites(name, async (verb, written) => {
+    await reload();
+    setLastWritten(findNewest(written));
+    if (verb === 'Saved') setDraft(() => emptyDraft);
+  });
+  const prepare = async (text: string) =>
+    draft.json === undefined
+      ? prepareSave(await read(), draft.edits, text)
+      : prepareJson(await read(), draft.json, text, (json) =>
+          setDraft((last) => (last.json ? { ...last, json } : last)),
+        );
+  const remove = () => writes.run('Deleted', async () => prepareDelete(await read()));
+  const undo = (written: readonly Written[]) =>
+    writes.run('Undone', async () => prepareUndo(await read(), written));
+
+  const [showsLastYear, setShowsLastYear] = useState(false);
+  const lastYear = useLoaded(
+    async () => (showsLastYear ? readLastYear(objectId) : undefined),
+    `${showsLastYear}`,
+  );
+  const [place, setPlace] = useState<Place>({ tab: 'Cost sharing', showsJson: draft.json !== undefined });
+  useLayoutEffect(() => {
+    if (place.cell && place.takesFocus) document.getElementById(toCellId(place.cell))?.focus();
+  }, [place]);
+  const mayWrite = mayHave('plans:write');
+  const layout = useMemo(() => layOut(plans), [plans]);
+  const editor: Editor = {
+    ...useMemo(() => evaluate(layout, draft), [layout, draft]),
+    lastYear: lastYear.value ?? [],
+    shownCell: place.cell,
+    show: (cell, takesFocus = true) => setPlace({ tab: findTab(cell.field), cell, takesFocus }),
+    isReadOnly: !mayWrite || writes.isLocked,
+    change(update) {
+      if (writes.isLocked) return;
+      writes.dismiss();
+      setDraft(update);
+    },
+  };
+
+  return (
+    <>
+      <PlanBand
+        objectId={objectId}
+        plans={plans}
+        onDelete={mayWrite ? remove : undefined}
+        isPending={isDirty(draft) || writes.isLocked}
+      />
+      <div class="overlap two">
+        <div>
+          <Failure of={{ value: plans, error, isOld: false, retry: reload }} />
+          {plans.length === 0 ? (
+            <p class="card part">No plan has this ID. If it was deleted, you can undo that in its history.</p>
+          ) : (
+            <Tabs
+              editor={editor}
+              tab={place.tab}
+              onTab={(tab) => setPlace({ tab })}
+              json={{
+                content: (place.showsJson || draft.json) && (
+                  <JsonTab objectId={objectId} editor={editor} writes={writes} />
+                ),
+                onOpen: () => setPlace({ tab: place.tab, showsJson: true }),
+              }}
+              onLastYear={toPriorYearId(objectId) === undefined ? undefined : setShowsLastYear}
+              note={
+                lastYear.error ??
+                (lastYear.value?.length === 0 ? 'No plan of last year has this ID.' : undefined)
+              }
+            />
+          )}
+        </div>
+        <div>
+          {plans.length > 0 && <FindingList editor={editor} />}
+          <History
+            objectId={objectId}
+            plans={plans}
+            changeToken={Math.max(lastRead, lastWritten)}
+            onUndo={editor.isReadOnly ? undefined : undo}
+          />
+        </div>
+      </div>
+      <SaveBar reason={reason} editor={editor} writes={writes} prepare={prepare}>
+        <WriteReport writes={writes} showsJson={draft.json !== undefined} onUndo={undo} onDismiss={reload} />
+      </SaveBar>
+      <Sheet id="copy" label="Copy this plan" done="Cancel">
+        <CreateForm originals={plans} />
+      </Sheet>
+    </>
+  );
+}

@@ -1,0 +1,71 @@
+/** What the sheet's transactions contain, and what their answers mean. */
+import type { PlanChange } from '../../../insurance/rules/checks/plan-change.ts';
+import { describeRevisions, writeLine } from '../../../insurance/rules/document/describe.ts';
+import { toWrite, type Write } from '../../../src/client/writes/transact.ts';
+import { reverseChange } from '../../../src/plan/document/reverse.ts';
+import type { Plan } from '../../../src/plan/types.ts';
+import { ProblemError } from '../../problem.ts';
+import { nameVariant } from './columns.ts';
+import { findConflicts } from './conflicts.ts';
+import { applyEdits, type Edit } from './edits.ts';
+
+export type { Write };
+
+export interface Stored {
+  readonly plan: Plan;
+  readonly revision: number;
+}
+
+export interface Transaction {
+  /** The name of its change set. */
+  readonly reason: string;
+  readonly writes: readonly Write[];
+  /** The change set that it reverses, or the revision of a write without one. */
+  readonly undoes?: string | undefined;
+}
+
+/** Puts edits over the variants as they are now. Returns undefined if the user must first decide a conflict. */
+export function toSaveWrites(stored: readonly Stored[], edits: readonly Edit[]): Write[] | undefined {
+  if (stored.some(({ plan }) => findConflicts(plan, edits).length > 0)) return undefined;
+  return [...new Set(edits.map(({ objectId }) => objectId))].sort().map((objectId) => {
+    const found = stored.find(({ plan }) => plan.objectId === objectId);
+    if (found === undefined)
+      throw new Error(`${nameVariant(objectId)} has been deleted. Undo that, or discard your changes.`);
+    const plan = applyEdits(found.plan, edits);
+    const lost = edits.find(
+      (edit) => edit.objectId === objectId && edit.to !== undefined && edit.field.read(plan) === undefined,
+    );
+    if (lost !== undefined)
+      throw new Error(`${nameVariant(objectId)} no longer has “${lost.field.name}”. Discard that change.`);
+    return toWrite({ ...found, objectId, plan });
+  });
+}
+
+/** Returns what undoing an earlier change would do to the present variants. Throws if a later one contradicts it. */
+export function previewUndo({ before, after }: PlanChange, plans: readonly Plan[]): PlanChange {
+  const present = plans.find(({ objectId }) => objectId === (before ?? after)?.objectId);
+  const reversed = reverseChange(before, after, present);
+  if ('plan' in reversed) return { before: present, after: reversed.plan };
+  const { reason, conflicts } = reversed;
+  if (conflicts === undefined || present === undefined) throw new Error(reason);
+  const later = conflicts.slice(0, 3).map(({ path, base, theirs }) => ({ path, from: base, to: theirs }));
+  const lines = describeRevisions(present, [later]).flat().slice(0, 3).map(writeLine);
+  throw new Error(
+    `The same values were changed again later (${lines.join('; ')}). Undo that first, or edit them.`,
+  );
+}
+
+export const hasProblem = (error: unknown, code: string): boolean =>
+  error instanceof ProblemError && error.problem.type === `urn:planbase:problem:${code}`;
+
+/**
+ * Whether an error proves that a transaction is not stored.
+ *
+ * @param isRepeated whether an earlier attempt may have arrived. Only an answer about the writes rules that out.
+ */
+export function isRefusal(error: unknown, isRepeated: boolean): boolean {
+  if (!(error instanceof ProblemError)) return false;
+  const { status = 500, errors = [] } = error.problem;
+  if (isRepeated) return errors.some(({ pointer }) => pointer?.startsWith('/writes/'));
+  return status < 500 || hasProblem(error, 'unavailable');
+}

@@ -1,0 +1,25 @@
+import type { AskQuote } from '../../../insurance/people-files/book/renew-book.ts';
+import { describeProblem } from '../../../src/lib/describe-problem.ts';
+import { client, take } from '../../api.ts';
+import { planbase } from '../../client.ts';
+import { isPublished } from '../../session.ts';
+import { createQuoteMemory } from './remember-quotes.ts';
+
+const remember = createQuoteMemory();
+
+export function createAsker(signal: AbortSignal): AskQuote {
+  const ask = remember(async (body) => {
+    // A book has a request for each client, so it waits as long as a busy server asks for.
+    const answer = await (isPublished
+      ? client.POST('/v1/quotes', { body, signal })
+      : planbase.http.POST('/v1/quotes', { body, signal }));
+    const { status } = answer.response;
+    return status === 422 || status === 400
+      ? { refusal: describeProblem(answer.error, status) }
+      : await take(Promise.resolve(answer));
+  });
+  return async (body) => {
+    signal.throwIfAborted();
+    return await ask(body);
+  };
+}

@@ -1,0 +1,190 @@
+/** Takes an export or a downloaded copy into the list. The first file starts the list; a later one first shows what it would change. */
+
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import exampleText from '../../../examples/clients.csv' with { type: 'text' };
+import type { Book } from '../../../insurance/people-files/book/read-book.ts';
+import { count } from '../../../src/lib/count.ts';
+import { findToday } from '../../../src/lib/days.ts';
+import { toReason, useLoaded } from '../../api.ts';
+import { Field } from '../../ui/field.tsx';
+import { Long } from '../../ui/long.tsx';
+import { askWorker } from '../../ui/worker/ask.ts';
+import { ColumnReview } from '../spreadsheet/column-review.tsx';
+import { FilePicker } from '../spreadsheet/file-picker.tsx';
+import { type Source, toSource, toSpreadsheet } from '../spreadsheet/source.ts';
+import { type Difference, importBook, importCopy, type Update } from './changes.ts';
+import { nameClient } from './household.ts';
+import { type ClientList, readCopy } from './list.ts';
+import type { OpenList } from './use-list.ts';
+import { useNewYear } from './use-new-year.ts';
+
+const example = new File([exampleText], 'example-clients.csv', { type: 'text/csv' });
+const [minYear, maxYear] = [2000, 2999];
+
+/** A file that has been read, and is not in the list yet. */
+interface Pending {
+  readonly file: File;
+  readonly apply: (list: ClientList) => Update;
+  /** The status if it starts the list. */
+  readonly summary: string;
+}
+
+interface State {
+  readonly year?: string;
+  readonly source?: Source | undefined;
+  readonly copy?: Pending | undefined;
+  /** Whether the form is shown above a list. */
+  readonly isOpen?: boolean;
+  /** The book that the list has already. */
+  readonly taken?: Book | undefined;
+  readonly status?: string;
+  readonly error?: string;
+}
+
+const describeUpdate = ({ added, changed, missing }: Update): string =>
+  `${count(added.length, 'client')} added, ${changed.length} changed${missing.length > 0 ? `, ${missing.length} no longer in the file` : ''}.`;
+
+const describeRead = ({ file, clients, leftOut }: Book): string =>
+  `${count(clients.length, 'client')} read from ${file}.${leftOut.length > 0 ? ` ${leftOut.length} left out, for the reasons below the list.` : ''}`;
+
+export function useImport(open: OpenList) {
+  const newYear = useNewYear(open.list);
+  const [state, setState] = useState<State>({});
+  const { year = `${newYear ?? open.list.planYear}`, source, taken } = state;
+  const planYear = Number(year);
+  const isYear = Number.isInteger(planYear) && planYear >= minYear && planYear <= maxYear;
+  const change = (changes: Partial<State>) =>
+    setState(({ status, error, ...last }) => ({ ...last, ...changes }));
+  const read = useLoaded(
+    async () =>
+      source && isYear ? await askWorker('book', { ...toSpreadsheet(source), planYear }) : undefined,
+    `${source?.version} ${year}`,
+  );
+  const book =
+    !read.isOld && read.value !== undefined && !('stop' in read.value) && read.value !== taken
+      ? read.value
+      : undefined;
+  const pending = useMemo((): Pending | undefined => {
+    if (book === undefined || source === undefined) return state.copy;
+    const today = findToday();
+    return { file: source.file, apply: (list) => importBook(list, book, today), summary: describeRead(book) };
+  }, [book, source, state.copy]);
+  const take = ({ apply }: Pending, status: string) => {
+    open.change((list) => apply(list).list);
+    change({ taken: book ?? taken, copy: undefined, isOpen: false, status });
+  };
+  const isEmpty = open.list.clients.length === 0;
+  useEffect(() => {
+    if (pending !== undefined && isEmpty) take(pending, pending.summary);
+  }, [pending]);
+  const choose = async (file: File) => {
+    const nothing = { source: undefined, copy: undefined };
+    if (!/\.json$/i.test(file.name)) return change({ ...nothing, year, source: toSource(file) });
+    try {
+      const other = await readCopy(file, new Date());
+      const summary = `${count(other.clients.length, 'client')} added from ${file.name}.`;
+      return change({
+        ...nothing,
+        copy: { file, apply: (list) => importCopy(list, other), summary },
+      });
+    } catch (error) {
+      return change({ ...nothing, error: `${file.name} was not loaded. ${toReason(error)}` });
+    }
+  };
+  return { ...state, year, newYear, read, pending, change, take, choose, reset: () => setState({}) };
+}
+
+interface Props {
+  readonly of: ReturnType<typeof useImport>;
+  readonly open: OpenList;
+}
+
+export function ImportForm({ of: importing, open }: Props) {
+  const { source, year, pending, error, change } = importing;
+  const isEmpty = open.list.clients.length === 0;
+  return (
+    <section class="import terms card part" aria-label="Your export">
+      <FilePicker
+        file={source?.file ?? pending?.file}
+        label="Choose a client list"
+        hint="A spreadsheet with names, ZIP codes, incomes, ages and plans, or a saved copy"
+        isPrimary={isEmpty && source === undefined}
+        example={example}
+        accepts=".json"
+        onChoose={importing.choose}
+      />
+      <div class="fields">
+        <Field for="year" label="Renew for the year">
+          <input
+            id="year"
+            type="number"
+            required
+            min={minYear}
+            max={maxYear}
+            value={year}
+            onInput={({ currentTarget }) => change({ year: currentTarget.value })}
+          />
+        </Field>
+      </div>
+      {error !== undefined && (
+        <p role="alert" class="note banner">
+          {error}
+        </p>
+      )}
+      {!isEmpty && pending !== undefined && <Preview of={importing} open={open} pending={pending} />}
+      {!isEmpty && (
+        <button
+          class="link"
+          type="button"
+          onClick={() => change({ isOpen: false, source: undefined, copy: undefined })}
+        >
+          {pending === undefined ? 'Close' : 'Cancel'}
+        </button>
+      )}
+      {source !== undefined && <Review of={importing} source={source} />}
+    </section>
+  );
+}
+
+function Review({ of: { read, change }, source }: Pick<Props, 'of'> & { readonly source: Source }) {
+  if (read.value === undefined && !read.isOld) return <p role="alert">Enter a year with four digits.</p>;
+  return (
+    <ColumnReview
+      of={{ ...read, value: read.value }}
+      source={source}
+      purpose="book"
+      onChange={(source) => change({ source })}
+    />
+  );
+}
+
+function Preview({ of: importing, open, pending }: Props & { readonly pending: Pending }) {
+  const update = useMemo(() => pending.apply(open.list), [open.list, pending]);
+  const describe = ({ client, facts }: Difference) => `${nameClient(client)}: ${facts.join(', ')}`;
+  const parts = {
+    Added: update.added.map(nameClient),
+    Changed: update.changed.map(describe),
+    'Different in the file, but your change stays': update.conflicts.map(describe),
+    'No longer in the file': update.missing.map(nameClient),
+  };
+  return (
+    <div class="preview">
+      <h2>{describeUpdate(update)}</h2>
+      <p>Nobody is deleted. What is done, your notes, and your changes to households all stay.</p>
+      {Object.entries(parts).map(
+        ([title, lines]) =>
+          lines.length > 0 && (
+            <details key={title} open={lines.length <= 10}>
+              <summary>
+                {title}: {lines.length}
+              </summary>
+              <Long of={lines}>{(line, at) => <p key={at}>{line}</p>}</Long>
+            </details>
+          ),
+      )}
+      <button class="go" type="button" onClick={() => importing.take(pending, describeUpdate(update))}>
+        Apply the update
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,114 @@
+/** What a broker must know or decide about the list itself. */
+import { count } from '../../../src/lib/count.ts';
+import { parseQuery } from '../../address/query.ts';
+import { toHref } from '../../navigation/location.ts';
+import { Long } from '../../ui/long.tsx';
+import { Note } from '../../ui/note.tsx';
+import { saveFile } from '../../ui/worker/ask.ts';
+import { keepMissing, removeClients } from './changes.ts';
+import { type ClientList, writeList } from './list.ts';
+import type { OpenList } from './use-list.ts';
+
+interface Props {
+  readonly open: OpenList;
+}
+
+export function Action({ text, onClick }: { readonly text: string; readonly onClick: () => unknown }) {
+  return (
+    <button class="link" type="button" onClick={onClick}>
+      {text}
+    </button>
+  );
+}
+
+export function DownloadCopy({ list }: { readonly list: ClientList }) {
+  const save = () => saveFile(new Blob([writeList(list)], { type: 'application/json' }), 'clients.json');
+  return <Action text="Download a copy" onClick={save} />;
+}
+
+export function Forget({ open, onForgotten }: Props & { readonly onForgotten?: () => void }) {
+  const forget = () => {
+    if (!confirm('Delete all clients and your notes from this browser? This cannot be undone.')) return;
+    open.act((store) => store.forget());
+    onForgotten?.();
+  };
+  return <Action text="Forget the list" onClick={forget} />;
+}
+
+export function StorageFault({ open }: Props) {
+  if (open.fault === undefined) return null;
+  return (
+    <div role="alert" class="screen">
+      <Note isWarning text={`Your changes are not saved, and a reload loses them. ${open.fault}`}>
+        {open.list.clients.length > 0 ? <DownloadCopy list={open.list} /> : <Forget open={open} />}
+      </Note>
+    </div>
+  );
+}
+
+export function KeepQuestion({ open }: Props) {
+  if (open.isKept || open.fault !== undefined) return null;
+  return (
+    <Note text="This list is gone when you close this tab or sign out. If you keep it, anyone who uses this browser can see it.">
+      <Action text="Keep it in this browser" onClick={() => open.change((list) => list, true)} />
+    </Note>
+  );
+}
+
+export function NewYear({ open, planYear }: Props & { readonly planYear: number | undefined }) {
+  if (planYear === undefined) return null;
+  return (
+    <Note
+      text={`This list is for ${open.list.planYear}. In a new year, everyone is older, nobody is done, and a new export must say which plans they have.`}
+    >
+      <Action text={`Start ${planYear}`} onClick={() => open.change((list) => ({ ...list, planYear }))} />
+    </Note>
+  );
+}
+
+export function MissingClients({ open }: Props) {
+  const missing = open.list.clients.filter(({ isMissing }) => isMissing);
+  if (missing.length === 0) return null;
+  const keys = new Set(missing.map(({ key }) => key));
+  const remove = () =>
+    confirm(`Delete ${count(keys.size, 'client')} and your notes on them?`) &&
+    open.change((list) => removeClients(list, ({ key, isMissing }) => isMissing && keys.has(key)));
+  return (
+    <Note
+      text={`${count(missing.length, 'client is', 'clients are')} no longer in your export. They are marked in the list.`}
+    >
+      <Action text="Keep them" onClick={() => open.change(keepMissing)} />{' '}
+      <Action text="Delete them" onClick={remove} />
+    </Note>
+  );
+}
+
+export function EarlierClients({ open: { earlier, act } }: Props) {
+  if (earlier === undefined) return null;
+  const remove = () =>
+    confirm('Delete the clients of the earlier version? This cannot be undone.') &&
+    act((store) => store.deleteEarlier());
+  if (earlier === 'damaged')
+    return (
+      <Note isWarning text="The clients of an earlier version are damaged, and cannot be opened.">
+        <Action text="Delete these" onClick={remove} />
+      </Note>
+    );
+  return (
+    <Note
+      text={`An earlier version saved ${count(earlier.clients.length, 'client')} for all sites of this host. Moving them here keeps this whole list in this browser.`}
+    >
+      <Action text="Move to this list" onClick={() => act((store) => store.moveEarlier())} />{' '}
+      <Action text="Delete these" onClick={remove} />
+      <p class="row">
+        <Long of={earlier.clients}>
+          {({ key, name, saved }) => (
+            <a key={key} href={toHref({}, parseQuery(saved?.query))}>
+              {name}
+            </a>
+          )}
+        </Long>
+      </p>
+    </Note>
+  );
+}

@@ -1,0 +1,35 @@
+import { expect, test } from 'bun:test';
+import { gzipSync } from 'node:zlib';
+import { findServices } from '../insurance/rules/care/benefits.ts';
+import { toPrice } from '../insurance/rules/care/cost-sharing.ts';
+import { withChunks } from '../src/lib/module-preloads.ts';
+import type { Plan } from '../src/plan/types.ts';
+import { build } from './build.ts';
+
+test('the files that browsers load at once are few and small', async () => {
+  const files = await build();
+  const first = ['style.css', ...withChunks(files, ['main.js'])];
+  expect(first.length).toBe(3);
+  expect(gzipSync(files['prefetch.js']).length).toBeLessThan(3_000);
+  expect(gzipSync(first.map((name) => files[name]).join('')).length).toBeLessThan(75_000);
+});
+
+test('finds services of both kinds by the beginnings of words', () => {
+  const plan = {
+    benefits: [
+      { name: 'Primary Care Visit', covered: true, copay: 30 },
+      { name: 'X-ray, atención médica', covered: true, copay: 80 },
+    ],
+    linkedPlanServices: [
+      { linkedService: { name: 'Yearly physical' }, planserviceCostShares: { copay: 0, deductible: 0 } },
+      { linkedService: { name: 'Well baby' }, planserviceCostShares: { copay: 0, deductible: 10 } },
+    ],
+  } as unknown as Plan;
+  expect(findServices(plan, 'care prim').map(toPrice)).toEqual(['$30 copay']);
+  expect(findServices(plan, 'physicals').map(toPrice)).toEqual(['No charge']);
+  expect(findServices(plan, 'baby').map(toPrice)).toEqual(['No charge after deductible']);
+  for (const words of ['xray', 'X-rays', 'x ray', 'medica atencion']) {
+    expect(findServices(plan, words).map(toPrice)).toEqual(['$80 copay']);
+  }
+  expect(findServices(plan, '')).toEqual([]);
+});

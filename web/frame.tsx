@@ -1,0 +1,144 @@
+/** What surrounds every view. */
+
+import { findToday, toLongDay } from '../src/lib/days.ts';
+import { hasPlace, keepLanguage, type Query } from './address/query.ts';
+import { useLoaded } from './api.ts';
+import { DataSource } from './data-source.tsx';
+import { listOtherLanguages, say, t } from './messages/language.ts';
+import { toHref } from './navigation/location.ts';
+import { isPublished, mayHave, readMe, readToken, readVisitor, signOut } from './session.ts';
+import { site, siteName } from './site.ts';
+import { toPhoneHref } from './ui/exchange.ts';
+import { Contact, HelpLink } from './ui/help.tsx';
+import { Icon } from './ui/icon.tsx';
+import { loadScript } from './ui/on-demand.tsx';
+import { findSection, listMenu, maySee } from './views.ts';
+
+interface Frame {
+  readonly query: Query;
+  /** Whether the view is one of the shopper's. */
+  readonly isShopping: boolean;
+  /** Undefined if there is no need for a button that signs in. */
+  readonly onSignIn: (() => void) | undefined;
+}
+
+export function Header({ query, isShopping, onSignIn }: Frame) {
+  return (
+    <header>
+      <p class="paper" translate={false}>
+        {[siteName, site.phone].filter(Boolean).join(' · ')}
+      </p>
+      <nav class="top" aria-label={t('Main menu')}>
+        <div class="operator">
+          <a class="brand" href={toHref({}, keepLanguage(query))} data-starts-over translate={false}>
+            {site.logo === undefined ? (
+              <svg viewBox="0 0 24 24" aria-hidden="true">
+                <path d="M4 6h16M4 12h10M4 18h16" />
+                <circle cx="19" cy="12" r="1.5" />
+              </svg>
+            ) : (
+              <img src={site.logo} alt="" />
+            )}
+            {siteName}
+          </a>
+          {site.phone !== undefined && (
+            <a href={toPhoneHref(site.phone)}>
+              <Icon of="phone" /> {site.phone}
+            </a>
+          )}
+        </div>
+        {readToken() !== null && <SignedInMenu query={query} />}
+        {isShopping &&
+          listOtherLanguages().map(([lang, { name }]) => (
+            <a key={lang} href={toHref({ lang })} lang={lang} translate={false}>
+              {name}
+            </a>
+          ))}
+        {(isShopping ? hasPlace(query) : isPublished) && (
+          <NewQuote query={query} class={isShopping ? 'wide' : ''} />
+        )}
+        {isShopping && site.phone === undefined && <HelpLink />}
+        {isPublished && !isShopping && <ToolsMenu query={query} />}
+        <SignInButton class="wide" onClick={onSignIn} />
+      </nav>
+    </header>
+  );
+}
+
+function NewQuote(props: { readonly query: Query; readonly class: string }) {
+  return (
+    <a class={props.class} href={toHref({}, keepLanguage(props.query))} data-starts-over>
+      {t('New quote')}
+    </a>
+  );
+}
+
+const listAllowed = (query: Query) =>
+  listMenu(query).filter(({ audience }) => maySee(audience, readVisitor()));
+
+const listProfessional = (query: Query) =>
+  listAllowed(query).flatMap((view) => (view.audience === 'professionals' ? view : []));
+
+/** The menu of a published site's views for professionals. */
+function ToolsMenu({ query }: Pick<Frame, 'query'>) {
+  const section = findSection(query);
+  return (
+    <div class="tools-menu" lang="en">
+      {listProfessional(query).map(({ name, label, to }) => (
+        <a key={name} href={toHref({}, to)} aria-current={name === section ? 'page' : undefined}>
+          {label}
+        </a>
+      ))}
+    </div>
+  );
+}
+
+function SignedInMenu({ query }: Pick<Frame, 'query'>) {
+  const script = useLoaded(() => loadScript(() => import('./admin/console/menu.tsx')), '');
+  if (script.value === undefined)
+    return script.error === undefined ? null : <p role="alert">{script.error}</p>;
+  const section = findSection(query);
+  const entries = listAllowed(query)
+    .filter(({ scope }) => scope === undefined || mayHave(scope))
+    .map(({ name, label = '', to, audience }) => ({
+      label,
+      href: toHref({}, to),
+      isCurrent: name === section,
+      isForStaff: audience === 'staff',
+    }));
+  const { subject, name = subject, org } = readMe();
+  return <script.value.StaffMenu entries={entries} user={{ sub: name, org }} onSignOut={signOut} />;
+}
+
+/** Has what shoppers do not need, so that the top of a phone is theirs. */
+export function Footer({ query, isShopping, onSignIn }: Frame) {
+  return (
+    <footer>
+      <div class="row screen">
+        <Contact />
+        {isShopping && hasPlace(query) && <NewQuote query={query} class="phone" />}
+        {isPublished &&
+          isShopping &&
+          listProfessional(query).map(({ name, to, label }) => (
+            <a key={name} href={toHref({}, to)}>
+              {t(label)}
+            </a>
+          ))}
+        <SignInButton class="phone" onClick={onSignIn} />
+      </div>
+      {isPublished && <DataSource />}
+      <p class="paper">
+        {siteName}, {toLongDay(findToday(), say.language)}. {location.href}
+      </p>
+    </footer>
+  );
+}
+
+function SignInButton(props: { readonly class: string; readonly onClick: (() => void) | undefined }) {
+  if (props.onClick === undefined) return null;
+  return (
+    <button class={`chip ${props.class}`} type="button" onClick={props.onClick}>
+      {t('Sign in')}
+    </button>
+  );
+}

@@ -1,0 +1,31 @@
+import { ExplainedError } from '../src/lib/explained-error.ts';
+import { readClaims } from './claims.ts';
+
+/** The response of `GET /v1/me`, or as much of it as is known. */
+export interface Me {
+  readonly subject?: string | undefined;
+  readonly name?: string;
+  readonly org?: string | undefined;
+  readonly whyNoOrg?: string;
+  readonly hasAllOrgs?: boolean;
+  readonly scopes?: readonly string[] | undefined;
+}
+
+/** Only for a server without `/v1/me`. */
+export function fromClaims(token: string): Me {
+  const { sub, org, scope } = readClaims(token);
+  return { subject: sub, org, scopes: typeof scope === 'string' ? scope.split(' ') : undefined };
+}
+
+/**
+ * Returns the organization that will own new plans.
+ *
+ * @param org the one that the user has named
+ */
+export function toOwner(me: Me, org = me.org): string {
+  if (org !== undefined) return org;
+  const advice = me.hasAllOrgs === false ? (me.whyNoOrg ?? '') : 'Try again, and name one.';
+  throw new ExplainedError(
+    `Your account is not linked to an organization, so new plans would have no owner. ${advice}`.trim(),
+  );
+}

@@ -1,0 +1,46 @@
+/** English needs no catalog: a text of the page is its own ID, and the rules word their results in English. */
+import { toPrice } from '../../insurance/rules/care/cost-sharing.ts';
+import { namedServices } from '../../insurance/rules/care/service-words.ts';
+import { creditSource, warnIfYearIsOver } from '../../insurance/rules/quote/source.ts';
+import { writeLimit } from '../../insurance/sheets/cells.ts';
+import type { Note, Quote, Renewal, Subsidy } from '../../src/plan/types.ts';
+
+export type Values = Readonly<Record<string, string | number | undefined>>;
+
+/** The arguments after a message's ID. */
+export type ValuesOf<Named> = [keyof Named] extends [never] ? [] : [Named & Values];
+
+const plural = /^\{count, plural, one \{(.*)\} other \{(.*)\}\}$/;
+
+/** Knows only the two forms of ICU that English texts use, which saves their readers the download of Lingui. */
+function fillIn(text: string, values: Values = {}): string {
+  const { count = 0 } = values;
+  const form = plural.exec(text)?.[count === 1 ? 1 : 2]?.replace('#', () => count.toLocaleString('en-US'));
+  return (form ?? text).replaceAll(/\{(\w+)\}/g, (_, name: string) => `${values[name]}`);
+}
+
+const toText = ({ text }: Note): string => text;
+
+export const english = {
+  language: 'en',
+  text: fillIn,
+  price: toPrice,
+  limit: writeLimit,
+  place: (name: string) => name,
+  services: namedServices,
+  benefit: ({ name }: { readonly code?: string; readonly name: string }) => name,
+  failure: (reason: string) => reason,
+  assumption: toText,
+  planNote: toText,
+  renewalNote: toText,
+  step: (step: Subsidy['steps'][number]): { text: string; source: string } => step,
+  // Which plan hides the benchmark matters only to whoever keeps the data.
+  subsidy: ({ detail }: Subsidy) => detail.replace(/ \(plan .*\)\.$/, '.'),
+  renewal: ({ detail }: Renewal) => detail,
+  source: creditSource,
+  yearWarning: warnIfYearIsOver,
+  disclaimer: ({ disclaimer }: Quote): string => disclaimer,
+};
+
+/** What a language must be able to say. */
+export type Words = typeof english;

@@ -1,0 +1,95 @@
+import type { Quote } from '../../../src/plan/types.ts';
+import type { Query } from '../../address/query.ts';
+import { countPlans, t } from '../../messages/language.ts';
+import { toLevelName } from '../../messages/levels.ts';
+import { navigate, toHref } from '../../navigation/location.ts';
+import { Field } from '../../ui/field.tsx';
+import { Amount, Choices, FilterCheckbox } from '../../ui/filters.tsx';
+import { Sheet } from '../../ui/sheet.tsx';
+import { kinds, noFilters, readKind, toFeatureName } from './quotes.ts';
+import { useYears } from './years.ts';
+
+/** The sheet that narrows the list of a quote. */
+export function OfferFilters({ query, quote }: { readonly query: Query; readonly quote: Quote }) {
+  const { facets, total } = quote;
+  return (
+    <Sheet
+      id="filters"
+      label={t('Filters')}
+      done={t('Show {plans}', { plans: countPlans(total) })}
+      isDoneNext
+    >
+      <Choices
+        query={query}
+        name="metalLevel"
+        title={readKind(query) === 'dental' ? t('Coverage level') : t('Metal level')}
+        counts={facets?.metalLevel}
+        toName={toLevelName}
+      />
+      <Choices query={query} name="planType" title={t('Plan type')} counts={facets?.planType} />
+      <Choices query={query} name="issuer" title={t('Insurer')} counts={facets?.issuer} />
+      <Choices
+        query={query}
+        name="feature"
+        title={t('Features')}
+        counts={facets?.features}
+        toName={toFeatureName}
+      />
+      <fieldset>
+        <legend>{t('Maximum amounts')}</legend>
+        <Amount query={query} name="premiumMax" text={`${t('Monthly premium')}, $`} />
+        <Amount query={query} name="deductibleMax" text={`${t('Deductible')}, $`} />
+      </fieldset>
+      <ul>
+        <FilterCheckbox query={query} name="exchange" value="any" text={t('Include off-exchange plans')} />
+      </ul>
+      <KindChoice query={query} />
+      <YearChoice quote={quote} />
+    </Sheet>
+  );
+}
+
+function KindChoice({ query }: { readonly query: Query }) {
+  return (
+    <Field for="kind" label={t('Coverage type')}>
+      <select
+        id="kind"
+        value={readKind(query)}
+        onChange={({ currentTarget }) =>
+          navigate(
+            toHref({ ...noFilters, kind: currentTarget.value, compare: '', sort: '', currentPlan: '' }),
+          )
+        }
+      >
+        {Object.entries(kinds).map(([name, text]) => (
+          <option key={name} value={name}>
+            {t(text)}
+          </option>
+        ))}
+      </select>
+    </Field>
+  );
+}
+
+/** The years for which the county has plans, if there is a choice. */
+function YearChoice({ quote }: { readonly quote: Quote }) {
+  const years = useYears(quote);
+  if (years.length < 2) return null;
+  return (
+    <Field for="planYear" label={t('Year of coverage')}>
+      <select
+        id="planYear"
+        value={quote.planYear}
+        onChange={({ currentTarget }) =>
+          navigate(toHref({ planYear: currentTarget.value, page: '', compare: '', currentPlan: '' }))
+        }
+      >
+        {years.map((year) => (
+          <option key={year} value={year}>
+            {year}
+          </option>
+        ))}
+      </select>
+    </Field>
+  );
+}

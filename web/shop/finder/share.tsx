@@ -1,0 +1,32 @@
+import type { Quote } from '../../../src/plan/types.ts';
+import type { Query } from '../../address/query.ts';
+import { t } from '../../messages/language.ts';
+import { isFramed, readVisitor } from '../../session.ts';
+import { DownloadButton } from '../../ui/download.tsx';
+import { Link } from '../../ui/parts.tsx';
+import { maySee } from '../../views.ts';
+import { CopyLink } from './copy-link.tsx';
+
+/** The ways to keep a quote. */
+export function Share({ query, quote }: { readonly query: Query; readonly quote: Quote }) {
+  const visitor = readVisitor();
+  const maySave = maySee('professionals', visitor) && !isFramed;
+  // On a published site, anybody may be a broker. Until they open a client, the workbook is under "Save household".
+  const isBroker = !isFramed && (visitor.isSignedIn || query.has('client'));
+  return (
+    <div class="keep row screen">
+      <CopyLink class="chip" />
+      {maySave && (
+        <Link to={{ view: 'clients' }} class="button chip">
+          {t('Save household')}
+        </Link>
+      )}
+      {isBroker && quote.total > 0 && (
+        <DownloadButton
+          fileName="quote"
+          toSheets={async () => (await import('../details.tsx')).toOfferSheets(query)}
+        />
+      )}
+    </div>
+  );
+}

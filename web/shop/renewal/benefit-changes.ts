@@ -1,0 +1,56 @@
+import { listServices, type Service } from '../../../insurance/rules/care/benefits.ts';
+import { toMoney } from '../../../insurance/rules/care/cost-sharing.ts';
+import type { ChangeLine } from '../../../insurance/rules/document/describe.ts';
+import { isYes } from '../../../src/plan/kind.ts';
+import type { Plan } from '../../../src/plan/types.ts';
+import { say, t } from '../../messages/language.ts';
+import { toLevelName } from '../../messages/levels.ts';
+import { listTerms } from '../../ui/service-terms.ts';
+
+const traits = { hsaEligible: 'HSA-eligible', referralRequired: 'Specialists need a referral' } as const;
+
+const limits = {
+  deductible: 'Deductible',
+  drugDeductible: 'Drug deductible',
+  outOfPocketLimit: 'Out-of-pocket maximum',
+} as const;
+
+const familyLimits = {
+  familyDeductible: 'Family deductible',
+  familyDeductiblePerPerson: 'Family deductible per person',
+  familyDrugDeductible: 'Family drug deductible',
+  familyDrugDeductiblePerPerson: 'Family drug deductible per person',
+  familyOutOfPocketLimit: 'Family out-of-pocket maximum',
+  familyOutOfPocketLimitPerPerson: 'Family out-of-pocket maximum per person',
+} as const;
+
+/** Says what changes for members in network, limits and common services first. */
+export function listBenefitChanges(from: Plan, to: Plan, isFamily: boolean): ChangeLine[] {
+  const compare = (name: string, read: (plan: Plan) => string | undefined): ChangeLine[] => {
+    const [was = t('Not listed'), is = t('Not listed')] = [read(from), read(to)];
+    return was === is ? [] : [{ name, from: was, to: is }];
+  };
+  const keyOf = ({ code, name }: Service) => code ?? name;
+  const services = new Map([...listServices(to), ...listServices(from)].map((each) => [keyOf(each), each]));
+  return [
+    ...compare(t('Metal level'), ({ metalLevel }) => metalLevel && toLevelName(metalLevel)),
+    ...compare(t('Plan type'), ({ planType }) => planType),
+    ...Object.entries(traits)
+      .filter(([key]) => [from, to].every(({ attributes }) => attributes?.[key] !== undefined))
+      .flatMap(([key, name]) =>
+        compare(t(name), ({ attributes }) => (isYes(attributes?.[key]) ? t('Yes') : t('No'))),
+      ),
+    ...Object.entries({ ...limits, ...(isFamily && familyLimits) }).flatMap(([key, name]) =>
+      compare(t(name), ({ planCostShares }) => {
+        const amount = planCostShares[key as keyof typeof limits];
+        return amount === undefined ? undefined : toMoney(amount);
+      }),
+    ),
+    ...[...services].flatMap(([key, service]) =>
+      compare(say.benefit(service), (plan) => {
+        const own = listServices(plan).find((each) => keyOf(each) === key);
+        return own && [say.price(own), ...listTerms(own)].join('; ');
+      }),
+    ),
+  ];
+}

@@ -1,0 +1,120 @@
+/** The steps from signing in to signing out. `session.ts` loads them on demand. */
+
+import { readReason } from '../../src/lib/describe-problem.ts';
+import { fromClaims, type Me } from '../me.ts';
+import { navigate, toHref } from '../navigation/location.ts';
+import { baseUrl, toStorageName } from '../site.ts';
+import { handOver, offerPopup } from './popup.tsx';
+import * as provider from './provider.ts';
+import { findNewest, forgetGrant, keepGrant, readGrant, renewToken } from './tab-grant.ts';
+
+export let me: Me | undefined;
+
+/** Stored while the provider may still remember a person who has left. */
+const promptName = toStorageName('prompt');
+
+export async function signIn(asOperator: boolean): Promise<void> {
+  const scopes = new Set(provider.usualScope.split(' '));
+  // A scope that the provider does not know fails the whole sign-in.
+  if (asOperator && scopes.has('plans:read')) scopes.add('plans:admin');
+  const attempt = provider.newAttempt([...scopes].join(' '));
+  sessionStorage.setItem('attempt', JSON.stringify({ ...attempt, href: toHref({}) }));
+  location.assign(await provider.toSignInUrl(attempt, localStorage.getItem(promptName)));
+}
+
+export async function open(isAnswer: boolean): Promise<void> {
+  const answer = new URLSearchParams(location.hash.slice(1) || location.search);
+  if (isAnswer && handOver(answer)) return;
+  const stored = sessionStorage.getItem('attempt');
+  try {
+    if (!isAnswer || stored === null) return;
+    sessionStorage.removeItem('attempt');
+    const { href, ...attempt } = JSON.parse(stored);
+    navigate(href, 'replaceState');
+    await accept(attempt, answer);
+    localStorage.removeItem(promptName);
+  } finally {
+    if (me === undefined) await resume();
+    if (me !== undefined && isArrival()) navigate('#list=all', 'replaceState');
+  }
+}
+
+/** Whether the user came without asking for any view. A reload or Back keeps the empty form of a new quote. */
+function isArrival(): boolean {
+  const [entry] = performance.getEntriesByType('navigation');
+  const isReturn = entry instanceof PerformanceNavigationTiming && entry.type !== 'navigate';
+  return location.href === location.origin + location.pathname && history.state === null && !isReturn;
+}
+
+/** Returns who has this token, or why the API refuses it. */
+async function askApi(token: string): Promise<Me | string> {
+  const response = await fetch(`${baseUrl}/v1/me`, { headers: { authorization: `Bearer ${token}` } });
+  if (response.status === 404) return fromClaims(token);
+  if (response.status === 401 || response.status === 403) return await readReason(response);
+  if (!response.ok) throw new Error(`${await readReason(response)} Reload this page later.`);
+  const found: Me = await response.json();
+  return found.scopes?.length === 0 ? 'The token has none of Planbase’s scopes.' : found;
+}
+
+async function accept(attempt: provider.Attempt, answer: URLSearchParams): Promise<void> {
+  const grant = await provider.redeem(attempt, answer);
+  const found = await askApi(grant.token);
+  if (typeof found === 'string') {
+    localStorage.setItem(promptName, provider.promptForAccount);
+    throw new Error(`This account has no access. Ask your administrator, or use another account. ${found}`);
+  }
+  // The requests that are waiting must not be sent in somebody else's name.
+  if (me !== undefined && (found.subject !== me.subject || found.org !== me.org))
+    throw new Error(`That is another account. To continue this work, sign in as ${me.name ?? me.subject}.`);
+  me = found;
+  await keepGrant({ ...grant, id: attempt.state, scope: attempt.scope });
+}
+
+/** A page that has just opened has no work to lose, so an ended sign-in is only forgotten. */
+async function resume(): Promise<void> {
+  const grant = readGrant();
+  if (grant === undefined) return;
+  await keepGrant(grant);
+  const token = (await renewToken()) ?? '';
+  let found = await askApi(token);
+  if (typeof found === 'string') found = await askApi((await renewToken(token)) ?? '');
+  if (typeof found === 'string') forgetGrant();
+  else me = found;
+}
+
+let offer: Promise<void> | undefined;
+
+export async function getToken(refused?: string): Promise<string | undefined> {
+  const token = await renewToken(refused);
+  if (token === undefined || token !== refused) return token;
+  offer ??= offerPopup({ scope: readGrant()?.scope ?? provider.usualScope, accept }).finally(() => {
+    offer = undefined;
+  });
+  await offer;
+  return readGrant()?.token;
+}
+
+/** Sends a request, and once more if a refused token can be replaced. */
+export async function fetchWithToken(request: Request): Promise<Response> {
+  // The body of a clone would be hidden from the browser's tools, with which people check what the page sends.
+  const body = ['GET', 'HEAD'].includes(request.method) ? null : await request.arrayBuffer();
+  const send = (token: string | undefined) => {
+    if (token !== undefined) request.headers.set('authorization', `Bearer ${token}`);
+    return fetch(request, { body });
+  };
+  const token = await getToken();
+  const response = await send(token);
+  const renewed = response.status === 401 ? await getToken(token) : token;
+  return renewed === token ? response : await send(renewed);
+}
+
+export async function signOut(): Promise<void> {
+  const own = readGrant();
+  forgetGrant();
+  sessionStorage.clear();
+  localStorage.setItem(promptName, provider.promptForAccount);
+  const grant = own && (await findNewest(own));
+  // Not every provider revokes, and none may keep a person from leaving.
+  if (grant?.refreshToken !== undefined) await provider.revoke(grant.refreshToken).catch(() => {});
+  location.assign(provider.toSignOutUrl(grant?.idToken) ?? location.pathname);
+}

@@ -1,0 +1,16 @@
+import type { SiteConfig } from '../src/config/site-config.ts';
+
+/** The site that this page is part of. */
+export const site: SiteConfig = JSON.parse(document.body.dataset['site'] ?? '{}');
+
+export const siteName = site.name ?? 'Planbase';
+
+/** The folder of the page, because a proxy may serve the API below a path. */
+export const baseUrl = location.origin + location.pathname.replace(/\/explore\/?$/, '');
+
+/** Browsers share their storage among all sites of a host, so each site's names have its path. */
+export const toStorageName = (name: string): string =>
+  `planbase-${name}:${location.pathname.replace(/\/(index\.html)?$/, '')}/`;
+
+/** False on a server with `INSURANCE=off`, which gives no quotes. */
+export const hasInsurance = document.body.dataset['insurance'] !== 'off';

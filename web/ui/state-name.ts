@@ -1,0 +1,3 @@
+import { states } from '../../src/plan/states.ts';
+
+export const toStateName = (code = ''): string => states[code] ?? code;

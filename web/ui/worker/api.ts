@@ -1,0 +1,184 @@
+import { type MarketName, toMarketPath } from '../../../insurance/plan-files/declarations.ts';
+import type { ReviewStore } from '../../../insurance/plan-files/review/review-plan.ts';
+import { Revisions, toPlanPath } from '../../../insurance/plan-files/revisions.ts';
+import { connect, type Planbase, type PlanbaseError } from '../../../packages/planbase-client/index.ts';
+import { outageStatuses } from '../../../packages/planbase-client/retries.ts';
+import { askEachTime, type GetToken } from '../../../packages/planbase-client/tokens.ts';
+import type { Send } from '../../../src/client/change-sets/history.ts';
+import { describeProblem, readReason } from '../../../src/lib/describe-problem.ts';
+import { toRevision } from '../../../src/lib/entity-tag.ts';
+import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import { canonical } from '../../../src/lib/json/canonical.ts';
+import type { Plan } from '../../../src/plan/types.ts';
+import type { components } from '../../../src/routes/generated/types.ts';
+import { type Claims, readClaims } from '../../claims.ts';
+import { fromClaims, type Me } from '../../me.ts';
+
+type Schemas = components['schemas'];
+
+/** The token is no longer accepted. */
+export class SignedOutError extends ExplainedError {}
+
+const refusals = [400, 403, 404, 409, 412, 413, 422];
+
+const notResponding = 'Planbase is not responding. Check your connection and try again.';
+
+const toFailure = (status: number, reason: string): ExplainedError =>
+  status === 401
+    ? new SignedOutError('You are signed out.')
+    : new ExplainedError(status === 0 || outageStatuses.includes(status) ? notResponding : reason);
+
+/** The worker's requests to the API. */
+export class FilesApi {
+  readonly #planbase: Planbase;
+  readonly #token: string;
+
+  constructor(
+    { url, token }: { readonly url: string; readonly token: string },
+    getToken: GetToken = async () => token,
+  ) {
+    const uncached = (request: Request) => fetch(request, { cache: 'no-store' });
+    // A batch of plans takes minutes on a slow line.
+    this.#planbase = connect({ url, auth: askEachTime(getToken), fetch: uncached, timeoutMs: 300_000 });
+    this.#token = token;
+  }
+
+  async readMe(): Promise<Me> {
+    return (await this.get<Me>('/v1/me')) ?? fromClaims(this.#token);
+  }
+
+  /** @deprecated Only the API knows what they mean: use `readMe`. */
+  get claims(): Claims {
+    return readClaims(this.#token);
+  }
+
+  /**
+   * Sends a request, again during short outages.
+   *
+   * @throws {ExplainedError} if it is refused, or the API remains unreachable
+   */
+  async request<Value>(
+    path: string,
+    read: (response: Response) => Promise<Value | undefined>,
+    init: RequestInit = {},
+    expected: readonly number[] = [404],
+  ): Promise<Value> {
+    const body = typeof init.body === 'string' ? JSON.parse(init.body) : undefined;
+    const headers = Object.fromEntries(new Headers(init.headers));
+    const value = await read(await this.#send(expected, init.method ?? 'GET', path, body, headers));
+    if (value === undefined) throw new ExplainedError(notResponding);
+    return value;
+  }
+
+  async #send(expected: readonly number[], ...request: Parameters<Planbase['send']>): Promise<Response> {
+    const retryStatuses = outageStatuses.filter((status) => !expected.includes(status));
+    const { send } = this.#planbase.with({ retryStatuses });
+    const response = await send(...request).catch(({ status, message }: PlanbaseError) => {
+      throw toFailure(status, message);
+    });
+    const { ok, status } = response;
+    if (ok || expected.includes(status)) return response;
+    throw toFailure(status, await readReason(response, `Planbase rejected the request (${status}).`));
+  }
+
+  /** Reads a path; undefined if the response has one of the expected error statuses. */
+  async get<Body>(path: string, init?: RequestInit, expected?: readonly number[]): Promise<Body | undefined> {
+    const read = async (response: Response) => ({
+      body: response.ok ? ((await response.json()) as Body) : undefined,
+    });
+    return (await this.request(path, read, init, expected)).body;
+  }
+
+  readonly send: Send = (...request) => this.#send(refusals, ...request);
+
+  /** Returns why the API would not take a value as a plan; undefined if it would. */
+  async findFault(value: unknown): Promise<string | undefined> {
+    const response = await this.send('POST', '/v1/plans?isDryRun=true', value, { prefer: 'handling=strict' });
+    return response.ok
+      ? undefined
+      : describeProblem(await response.json().catch(() => null), response.status);
+  }
+}
+
+/** Reads only the plans that a file has. */
+export class SinglePlans implements ReviewStore {
+  readonly #api: FilesApi;
+  readonly #org: string;
+  #token: string | undefined;
+
+  readonly revisions = new Revisions((path, changeToken) =>
+    changeToken === undefined
+      ? this.#api.get(path, {}, [400, 404])
+      : this.#api.get(path, { headers: { 'change-token': changeToken } }, [404, 503]),
+  );
+
+  constructor(api: FilesApi, org: string) {
+    this.#api = api;
+    this.#org = org;
+  }
+
+  readonly isReadable = async () => true;
+
+  #read(objectId: string) {
+    return this.#api.request(
+      toPlanPath(objectId),
+      async (response) => ({
+        revision: toRevision(response.headers.get('etag')),
+        stored: response.ok ? await response.text() : undefined,
+      }),
+      {},
+      // A 400 means an invalid ID, which the import itself will report.
+      [400, 404],
+    );
+  }
+
+  async readCurrent(objectId: string) {
+    const { stored, revision } = await this.#read(objectId);
+    return stored === undefined ? undefined : { plan: JSON.parse(stored) as Plan, revision };
+  }
+
+  async find(objectId: string, plan: Plan | undefined) {
+    const found = await this.#read(objectId);
+    if (found.stored === undefined) return undefined;
+    return { revision: found.revision, isSame: plan !== undefined && found.stored === canonical(plan) };
+  }
+
+  listCmsPlans(state: string, planYear: number) {
+    return this.#list({ state, planYear: String(planYear), attribute: 'source:cms-puf' });
+  }
+
+  listPlans(state: string, planYear?: number) {
+    return this.#list({ state, ...(planYear !== undefined && { planYear: String(planYear) }) });
+  }
+
+  async readDeclaration(market: MarketName) {
+    const path = `${toMarketPath(market)}&hasOptionalPlans=true`;
+    // A 400 means that no market can have this name.
+    return (await this.#api.get<Schemas['MarketDeclaration']>(path, {}, [400, 404])) ?? {};
+  }
+
+  async #list(filters: Readonly<Record<string, string>>): Promise<string[]> {
+    // Lists come from the search index, which may lag. An export's `Change-Token` makes them wait for all writes so far.
+    const readToken = async ({ headers }: Response) => headers.get('change-token') ?? '';
+    this.#token ??= await this.#api.request('/v1/exports', readToken, { method: 'HEAD' }, []);
+    const init = { headers: { 'change-token': this.#token } };
+    const query = new URLSearchParams({ org: this.#org, ...filters, limit: '100' });
+    const objectIds: string[] = [];
+    for (;;) {
+      const page = await this.#api.get<Schemas['PlanPage']>(`/v1/plans?${query}`, init, [503]);
+      if (page === undefined)
+        throw new ExplainedError(
+          'Search has not caught up with the stored plans yet. Try again in a few minutes.',
+        );
+      objectIds.push(...page.items.map(({ objectId }) => objectId));
+      if (page.cursor === undefined) return objectIds;
+      query.set('cursor', page.cursor);
+    }
+  }
+
+  async findAny(objectIds: readonly string[]) {
+    const query = new URLSearchParams(objectIds.map((objectId) => ['objectId', objectId]));
+    const page = await this.#api.get<Schemas['PlanPage']>(`/v1/plans?${query}`);
+    return page?.items[0]?.objectId;
+  }
+}

@@ -1,0 +1,70 @@
+/** The one workbook of plans, which `check.ts` reads back. */
+
+import { type PlanAtRevision, PlanTable } from '../../../insurance/plan-files/table/plan-table.ts';
+import { listSiblingIds } from '../../../insurance/rules/checks/variants.ts';
+import { count } from '../../../src/lib/count.ts';
+import { toRevision } from '../../../src/lib/entity-tag.ts';
+import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import { inGroups } from '../../../src/lib/groups.ts';
+import type { components } from '../../../src/routes/generated/types.ts';
+import type { FilesApi } from './api.ts';
+
+type Page = components['schemas']['PlanPage'];
+
+export interface Downloaded {
+  readonly file: Blob;
+  /** Plans that a table cannot hold, with the reason. */
+  readonly left: readonly string[];
+}
+
+/** With their variants, so many plans take about 1 GB of memory. */
+const maxPlans = 1_000;
+/** The most that a list returns with whole plans. */
+const pageSize = 20;
+
+/** @param query the parameters of `listPlans`. Each plan that it finds comes with all its variants. */
+export async function download(
+  api: FilesApi,
+  query: string,
+  onProgress: (variants: number) => void,
+): Promise<Downloaded> {
+  const table = new PlanTable();
+  const [plans, left]: [PlanAtRevision[], string[]] = [[], []];
+  for (const objectIds of inGroups(await listVariants(api, query), pageSize)) {
+    const parameters = new URLSearchParams(objectIds.map((objectId) => ['objectId', objectId]));
+    const page = await api.get<Page>(`/v1/plans?${parameters}&include=plan&limit=${pageSize}`);
+    for (const objectId of objectIds) {
+      const { plan, etag } = page?.items.find((item) => item.objectId === objectId) ?? {};
+      if (plan === undefined) continue;
+      const found = { plan, revision: toRevision(etag) };
+      const loss = table.add(found);
+      if (loss === undefined) plans.push(found);
+      else left.push(`${plan.planName ?? plan.objectId}: ${loss}.`);
+    }
+    onProgress(plans.length);
+  }
+  return { file: await table.toWorkbook(() => plans), left: [...new Set(left)] };
+}
+
+/** Returns the IDs of the list's plans and of the variants that they may have, in the order of the list. */
+async function listVariants(api: FilesApi, query: string): Promise<string[]> {
+  const parameters = new URLSearchParams(
+    [...new URLSearchParams(query)].filter(([name, value]) => name !== 'include' || value !== 'plan'),
+  );
+  parameters.delete('cursor');
+  parameters.set('limit', '100');
+  const objectIds = new Set<string>();
+  for (let plans = 0; ; ) {
+    const page = await api.get<Page>(`/v1/plans?${parameters}`);
+    for (const item of page?.items ?? []) {
+      if (objectIds.has(item.objectId)) continue;
+      if (++plans > maxPlans)
+        throw new ExplainedError(
+          `A workbook holds up to ${count(maxPlans, 'plan')}. Add a filter, such as a state or an insurer, or use the command "planbase export".`,
+        );
+      for (const objectId of [item.objectId, ...listSiblingIds(item)].sort()) objectIds.add(objectId);
+    }
+    if (page?.cursor === undefined) return [...objectIds];
+    parameters.set('cursor', page.cursor);
+  }
+}

@@ -1,0 +1,123 @@
+/** The worker that converts files, so that the page stays responsive. Its bundle is loaded on first use. */
+
+import '../../address/search-params.ts';
+import { type Book, readBook } from '../../../insurance/people-files/book/read-book.ts';
+import type { Corrections } from '../../../insurance/people-files/census/open-census.ts';
+import { type Census, readCensus } from '../../../insurance/people-files/census/read-census.ts';
+import { type Review, ReviewError } from '../../../insurance/people-files/census/review.ts';
+import type { Terms } from '../../../insurance/people-files/census/terms.ts';
+import type { Sheet } from '../../../insurance/sheets/sheet.ts';
+import { writeWorkbook } from '../../../insurance/sheets/write-workbook.ts';
+import { toReason } from '../../../src/lib/error-reason.ts';
+import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import { FilesApi, SignedOutError } from './api.ts';
+import { type Checked, type CheckRules, check } from './check.ts';
+import { type Downloaded, download } from './download.ts';
+import { askPage } from './tokens.ts';
+import type { Import, Saved } from './writes.ts';
+
+/** The tasks that the page can request, with their inputs and results. */
+export interface Tasks {
+  /** Says what files would change. Without files, it only declares markets. */
+  check(input: { readonly files: readonly File[]; readonly rules: CheckRules }): Checked;
+  /** Writes the changes that `check` found, or those that remain, as a change set with this name. */
+  save(input: { readonly reason: string }): Saved;
+  /** Undoes that change set, or what remains of it. */
+  undo(input: object): Saved;
+  /** Writes the plans of a list to a workbook, each with all its variants. */
+  download(input: { readonly query: string }): Downloaded;
+  /** Reads an employer's census. */
+  census(input: Spreadsheet & Pick<Terms, 'kind' | 'effectiveDate'>): Census | Stopped;
+  /** Reads a broker's list of clients. */
+  book(input: Spreadsheet & { readonly planYear: number }): Book | Stopped;
+  /** Writes any sheets to a workbook. */
+  write(input: { readonly sheets: readonly Sheet[] }): Blob;
+}
+
+export interface Spreadsheet {
+  readonly file: File;
+  readonly corrections: Corrections;
+}
+
+/** A spreadsheet that cannot be used as it was read. */
+export interface Stopped {
+  readonly stop: string;
+  readonly review: Review;
+}
+
+export type Request = {
+  readonly [Name in keyof Tasks]: {
+    readonly name: Name;
+    readonly input: Parameters<Tasks[Name]>[0];
+    /** A page that has been open since before an upgrade may not renew tokens. */
+    readonly connection: { readonly url: string; readonly token: string; readonly isRenewable?: boolean };
+  };
+}[keyof Tasks];
+
+/** A progress count, or the end of a task. A failure also has a result if something was saved. */
+export type Response =
+  | { readonly progress: number }
+  | { readonly result?: unknown; readonly error?: string; readonly isSignedOut?: boolean };
+
+const say = (response: Response) => postMessage(response);
+const onProgress = (progress: number) => say({ progress });
+let prepared: Import | undefined;
+let stopped = new AbortController();
+
+const isSaving = (name: keyof Tasks): boolean => name === 'save' || name === 'undo';
+
+function toStopped(error: unknown): Stopped {
+  if (!(error instanceof ReviewError)) throw error;
+  return { stop: error.message, review: error.review };
+}
+
+async function run({ name, input, connection }: Request): Promise<unknown> {
+  if (name === 'write') return await writeWorkbook(input.sheets);
+  if (name === 'census')
+    return await readCensus(input.file, input.kind, input.effectiveDate, input.corrections).catch(toStopped);
+  if (name === 'book') return await readBook(input.file, input.planYear, input.corrections).catch(toStopped);
+  const api = new FilesApi(connection, connection.isRenewable ? askPage : undefined);
+  if (name === 'download') return await download(api, input.query, onProgress);
+  if (name === 'check') {
+    const found = await check(api, input.files, input.rules, onProgress);
+    ({ prepared } = found);
+    return found.checked;
+  }
+  if (prepared === undefined) throw new ExplainedError('There is nothing to save.');
+  stopped = new AbortController();
+  const progress = { onProgress, signal: stopped.signal };
+  await (name === 'save'
+    ? prepared.apply(api.send, input.reason, progress)
+    : prepared.undo(api.send, progress));
+  return prepared.result;
+}
+
+function listFiles({ name, input }: Request): readonly File[] {
+  if (name === 'census' || name === 'book') return [input.file];
+  return name === 'check' ? input.files : [];
+}
+
+/** Whether the files can still be read. Browsers refuse if a file was saved or removed after it was chosen. */
+async function areReadable(files: readonly File[]): Promise<boolean> {
+  const beginnings = files.map((file) => file.slice(0, 1).arrayBuffer());
+  return (await Promise.allSettled(beginnings)).every(({ status }) => status === 'fulfilled');
+}
+
+addEventListener('message', async ({ data }: MessageEvent<Request | 'stop'>) => {
+  if (data === 'stop') {
+    stopped.abort();
+    return;
+  }
+  try {
+    say({ result: await run(data) });
+  } catch (error) {
+    const isStale = !(await areReadable(listFiles(data)));
+    say({
+      error: isStale
+        ? 'The file has changed or is in use. Save it, close it in other programs, and choose it again.'
+        : toReason(error),
+      isSignedOut: error instanceof SignedOutError,
+      ...(isSaving(data.name) && { result: prepared?.result }),
+    });
+  }
+});

@@ -1,0 +1,41 @@
+import { call } from '../../local/api.ts';
+import type { Bench } from './bench.ts';
+import { compare, measureCpuTurns } from './harness/compare.ts';
+import { startApi, startServer } from './harness/processes.ts';
+import { mapPair, takeTurn, toMeasure } from './harness/turns.ts';
+import { createPlan } from './plans.ts';
+
+/** Compares the CPU that the API needs for a cached plan with that of a server that does nothing else. */
+export const cachedBench: Bench = {
+  name: 'cached',
+  about: 'GET of a plan in the cache, compared with Bun.serve and a response from memory',
+  parts: ['redis', 'issuer'],
+  async run(place) {
+    const api = await startApi(place);
+    const bare = await startServer(place, 'bare', ['workshop/bench/servers/bare.ts'], '/');
+    const request = await createRead(api.url, place.token);
+    const subject = { url: api.url, pids: [api.pid], request };
+    const baseline = { url: bare.url, pids: [bare.pid], request };
+    return compare(place, [{ name: 'a request', subject, baseline, connections: 32, polls: true }]);
+  },
+  async compare(place, roots) {
+    const { token } = place;
+    const apis = await takeTurn(roots, (root) => startApi(place, root));
+    const request = await createRead(apis[0].url, token);
+    const plans = await takeTurn(apis, async ({ url }) =>
+      JSON.parse((await call({ url, token }, 'GET', request.path)).text),
+    );
+    const [subject, baseline] = mapPair(apis, ({ url, pid }) => ({ url, pids: [pid], request }));
+    const turns = await measureCpuTurns(place, { subject, baseline, connections: 32, polls: true });
+    return {
+      measures: [toMeasure('CPU of a cached GET, µs', turns, ({ cpuUs }) => cpuUs)],
+      answers: new Map([['the plan', plans]]),
+    };
+  },
+};
+
+/** Creates a plan, and returns the request that reads it. */
+async function createRead(url: string, token: string) {
+  const path = await createPlan(url, token);
+  return { method: 'GET', path, headers: { authorization: `Bearer ${token}` }, status: 200 };
+}
