@@ -69,7 +69,7 @@ export async function listExamples(reading: Reading): Promise<Plan[]> {
   return [...makeExampleMarket(toOrg(reading)), ...(await readTablePlans(reading))];
 }
 
-/** Returns whether a store has plans that are no examples, of any organisation. */
+/** Returns whether a store has plans that are no examples, of any organization. */
 export async function hasOwnPlans(
   { redisUrl, names }: { readonly redisUrl: string; readonly names: Names },
   reading: Reading,
@@ -83,13 +83,13 @@ export async function hasOwnPlans(
   return Array.isArray(found) && found.some((id) => !examples.has(id));
 }
 
-/** Writes the sample plan under its usual IDs, unless it exists. Throws a ExplainedError if the API fails. */
+/** Writes the sample plan under its usual IDs, unless it exists. Throws an ExplainedError if the API fails. */
 export async function writeSample(target: Target): Promise<void> {
   const { status } = await send(target, 'POST', '/v1/plans', [409], { body: plan });
   target.print(`plan ${plan.objectId} ${status === 201 ? 'was written' : 'was already there'}`);
 }
 
-/** Writes the plans of examples/plans.csv that do not exist yet. Throws a ExplainedError if the API fails. */
+/** Writes the plans of examples/plans.csv that do not exist yet. Throws an ExplainedError if the API fails. */
 export async function writeExamples(target: Target, signal: AbortSignal): Promise<void> {
   await writeNew('examples/plans.csv', await readTablePlans(target), target, signal);
 }
@@ -188,7 +188,7 @@ async function readDeclaration(target: Target, year: number): Promise<MarketDecl
   return status === 404 ? {} : JSON.parse(text);
 }
 
-/** @param tolerated error statuses that the caller handles; all others throw a ExplainedError */
+/** @param tolerated error statuses that the caller handles; all others throw an ExplainedError */
 async function send(
   { apiUrl, token }: Target,
   method: string,

@@ -32,7 +32,7 @@ export interface Control extends Controlled {
 }
 
 /**
- * Connects to the supervisor of an instance. Throws a ExplainedError if the instance is not running.
+ * Connects to the supervisor of an instance. Throws an ExplainedError if the instance is not running.
  *
  *     const local = await connect('test');
  *     await local.kill('search-consumer-1', 'SIGKILL');

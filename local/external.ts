@@ -57,7 +57,7 @@ export async function untilLoaded({ external, redisUrl }: Endpoints, print: Prin
   }
 }
 
-/** Throws a ExplainedError that names those of the external services of which no address works. */
+/** Throws an ExplainedError that names those of the external services of which no address works. */
 export async function requireExternal(
   endpoints: Endpoints,
   services: Iterable<Service> = endpoints.external,

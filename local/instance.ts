@@ -45,7 +45,7 @@ export const replicasVariable = 'PLANBASE_REPLICAS';
 /** Size of sun_path without its terminating zero (unix(7)). */
 const maxSocketPathBytes = 107;
 
-/** Returns the instance with this name. Throws a ExplainedError if there is no such instance. */
+/** Returns the instance with this name. Throws an ExplainedError if there is no such instance. */
 export function openInstance(name: string, env: Environment): Instance {
   if (!isInstanceName(name)) throw new ExplainedError(`Unknown instance: ${name}. Use dev or test.`);
   const top = isCheckout ? join(root, '.planbase') : join(userDataFolder(env), 'planbase');

@@ -50,7 +50,7 @@ export function isInstanceName(name: string): name is InstanceName {
 }
 
 /**
- * Throws a ExplainedError if the base is invalid.
+ * Throws an ExplainedError if the base is invalid.
  *
  * @param given PLANBASE_PORT_BASE
  */

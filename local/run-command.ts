@@ -13,7 +13,7 @@ export interface CommandOptions {
   readonly failure?: string;
 }
 
-/** Runs a command and returns its output. Throws a ExplainedError with the end of the output if it fails. */
+/** Runs a command and returns its output. Throws an ExplainedError with the end of the output if it fails. */
 export async function runCommand(command: readonly string[], options: CommandOptions): Promise<string> {
   const { cwd, env, signal, timeoutMs = 1_200_000, detached = false, failure } = options;
   const child = Bun.spawn([...command], {

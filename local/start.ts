@@ -53,7 +53,7 @@ export class InstanceInUseError extends ExplainedError {
 
 /**
  * Installs missing engines, starts an instance and resolves when all its parts are ready. On failure, stops all started
- * parts and throws a ExplainedError. Throws an `InstanceInUseError` if it was aborted while another command was starting the
+ * parts and throws an ExplainedError. Throws an `InstanceInUseError` if it was aborted while another command was starting the
  * instance, and with `purge` also if the instance is running.
  */
 export async function startInstance(options: StartOptions): Promise<Started> {

@@ -40,7 +40,7 @@ test('in production, an import without a token says how to get one', async () =>
   ]);
 });
 
-test('a token of another organisation is refused before anything is sent', async () => {
+test('a token of another organization is refused before anything is sent', async () => {
   const issuer = await startIssuer();
   const open = (token: string, org: string, env = {}) => openApi({ token, org }, instance, env).newToken();
   const own = await issuer.sign({ org: 'a.example' });

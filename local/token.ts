@@ -27,7 +27,7 @@ const timeoutMs = 10_000;
 
 /**
  * Fetches an access token with client credentials (RFC 6749 §4.4). An external issuer gets those of AUTH_CLIENT_ID and
- * AUTH_CLIENT_SECRET, with AUTH_REQUEST_PARAMETERS, and decides the subject and organisation itself. Throws a ExplainedError
+ * AUTH_CLIENT_SECRET, with AUTH_REQUEST_PARAMETERS, and decides the subject and organization itself. Throws an ExplainedError
  * if the issuer returns no token.
  */
 export async function fetchToken(
@@ -89,7 +89,7 @@ function clientFromEnvironment(issuer: string, variables: Environment) {
 }
 
 /**
- * Throws a ExplainedError if a token is bound to another organisation, by the settings for its issuer. Only the API can judge a
+ * Throws an ExplainedError if a token is bound to another organization, by the settings for its issuer. Only the API can judge a
  * token that does not show one.
  */
 export function requireOrg(token: string, org: string, env: Environment): void {
@@ -99,7 +99,7 @@ export function requireOrg(token: string, org: string, env: Environment): void {
   throw new ExplainedError(`The token is for the organization ${access.org}, not for ${org}.`);
 }
 
-/** Returns a token's organization, by the settings for its issuer. Throws a ExplainedError if the token does not show it. */
+/** Returns a token's organization, by the settings for its issuer. Throws an ExplainedError if the token does not show it. */
 export function readOrg(token: string, env: Environment): string {
   return tryReadAccess(token, env)?.org ?? readClaim(token, 'org');
 }
@@ -126,7 +126,7 @@ function tryReadAccess(token: string, env: Environment) {
 /** Claims of a token that commands need, with the option that replaces each. */
 const options = { org: '--org', sub: '--overwrite' } as const;
 
-/** Returns the organisation or the subject in a token of the usual form; the API verifies the token. */
+/** Returns the organization or the subject in a token of the usual form; the API verifies the token. */
 export function readClaim(token: string, name: keyof typeof options): string {
   try {
     const { [name]: claim } = decodeJwt(token);

@@ -190,7 +190,7 @@ describe('an issuer without TLS', () => {
   });
 });
 
-test('disables organisations only by AUTH_ORGS=off, with a warning', () => {
+test('disables organizations only by AUTH_ORGS=off, with a warning', () => {
   expect(read({ AUTH_ORG_CLAIM: '' })).toMatchObject({ authOrgs: 'on', authOrgClaim: 'org' });
   expect(warnings({ AUTH_ORGS: 'off' })).toEqual([expect.stringContaining('AUTH_ORGS=off')]);
 });

@@ -7,7 +7,7 @@ const timeoutMs = 60_000;
 
 /**
  * Runs `work`, which fills an Elasticsearch that we did not start, and removes what Planbase and its tests left there.
- * Throws a ExplainedError unless the cluster is empty at first: tests search and damage indices without naming them.
+ * Throws an ExplainedError unless the cluster is empty at first: tests search and damage indices without naming them.
  */
 export async function withEmptyElasticsearch(url: string, work: () => Promise<void>): Promise<void> {
   const found = await listIndices(url);

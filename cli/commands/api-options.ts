@@ -18,7 +18,7 @@ export const toApiUrl = (url: string | undefined, instance: Instance, env: Envir
   (url ?? toEndpoints(instance, env).apiUrl).replace(/\/$/, '');
 
 /**
- * @param values with `org`, tokens are for this organisation. Those of another one are refused before anything is sent,
+ * @param values with `org`, tokens are for this organization. Those of another one are refused before anything is sent,
  * because an export would be empty, and each line of an import would fail
  */
 export function openApi(

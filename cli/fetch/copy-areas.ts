@@ -16,7 +16,7 @@ export const isAreaCopy = (tables: unknown): tables is string[] =>
   tables.every((table) => typeof table === 'string' && /^StateCode,[\w .,?\n]+$/.test(table)) &&
   tables.join('').length <= maxLength;
 
-/** Returns a state's rows as CSV, one text for each table of the file that has some. Throws a ExplainedError. */
+/** Returns a state's rows as CSV, one text for each table of the file that has some. Throws an ExplainedError. */
 export async function copyAreas(path: string, state: string): Promise<string[]> {
   const copies: string[] = [];
   for (const table of (await openTables(Bun.file(path))) ?? []) {

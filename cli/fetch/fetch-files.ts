@@ -25,7 +25,7 @@ export interface Fetched extends Downloads {
   readonly plans: ReadonlyMap<string, readonly string[]>;
 }
 
-/** Throws a ExplainedError if a required file cannot be downloaded, or has no plans for the year or a state. */
+/** Throws an ExplainedError if a required file cannot be downloaded, or has no plans for the year or a state. */
 export async function fetchFiles(sets: readonly FileSet[], options: FetchOptions): Promise<Fetched[]> {
   const { year, folder, ratingAreas, byHand, signal } = options;
   console.error(`Downloading to ${folder}`);

@@ -8,7 +8,7 @@ import { states as stateNames, toState } from '../../src/plan/states.ts';
 import type { FileSet } from './sources.ts';
 
 /**
- * Returns the HIOS IDs that the Plan Attributes PUF has in each of the chosen states. Throws a ExplainedError if it lacks the
+ * Returns the HIOS IDs that the Plan Attributes PUF has in each of the chosen states. Throws an ExplainedError if it lacks the
  * year or one of them.
  */
 export async function listPlans(

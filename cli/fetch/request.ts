@@ -34,7 +34,7 @@ export interface Remembered extends Request {
   readonly isDerived: boolean;
 }
 
-/** Leaves out the states that have been removed, or replaced with other plans. Throws a ExplainedError. */
+/** Leaves out the states that have been removed, or replaced with other plans. Throws an ExplainedError. */
 export async function readRequest({
   folder,
   previous,

@@ -62,7 +62,7 @@ export function throwExplained({ url }: Api, cause: unknown): never {
   throw new (isDenied(cause) ? DeniedError : ExplainedError)(message, { cause });
 }
 
-/** Sends a GET request once. Throws a ExplainedError unless it succeeds, or has one of the expected statuses. */
+/** Sends a GET request once. Throws an ExplainedError unless it succeeds, or has one of the expected statuses. */
 export async function get(
   api: Api,
   path: string,
@@ -79,7 +79,7 @@ export async function get(
   throw await toRefusal(api, path, response);
 }
 
-/** Sends a request, again during short outages. Throws a ExplainedError if nothing responds. */
+/** Sends a request, again during short outages. Throws an ExplainedError if nothing responds. */
 export async function send(
   api: Api,
   method: string,

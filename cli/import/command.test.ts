@@ -63,7 +63,7 @@ let maxLines = Number.POSITIVE_INFINITY;
 let beforeImport = () => {};
 let changeSets = {};
 let lastChangeSet = '';
-/** Of an operator, who may import plans for other organisations. */
+/** Of an operator, who may import plans for other organizations. */
 const claims = JSON.stringify({ org: 'example.com', sub: 'me', scope: 'plans:admin' });
 const bearer = `.${Buffer.from(claims).toString('base64url')}.`;
 const api = Bun.serve({
@@ -559,7 +559,7 @@ test('--strict imports nothing if a cell is unreadable', async () => {
   expect(await run(table, '--strict', '--replace')).toMatchObject({ code: 0 });
 });
 
-test('an interrupted import continues, but starts again for another organisation', async () => {
+test('an interrupted import continues, but starts again for another organization', async () => {
   maxLines = 1;
   expect(await run(table)).toMatchObject({ code: 1, output: expect.stringContaining('again to resume') });
   const listIds = () => bodies().map(({ objectId }) => objectId);

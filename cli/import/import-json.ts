@@ -75,7 +75,7 @@ async function readMarkets(
   return { declarations, isStored };
 }
 
-/** Returns the declarations of `--whole-market`. Throws a ExplainedError if a plan of the file could be missing from them. */
+/** Returns the declarations of `--whole-market`. Throws an ExplainedError if a plan of the file could be missing from them. */
 export async function readWholeMarkets(
   path: string | undefined,
   signal: AbortSignal,

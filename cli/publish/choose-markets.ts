@@ -38,7 +38,7 @@ export interface Choice {
 
 const withPlans = (entry: MarketEntry | undefined) => (entry?.planCount ? entry : undefined);
 
-/** Throws a ExplainedError, before it writes anything, if two organizations' plans would be in the folder. */
+/** Throws an ExplainedError, before it writes anything, if two organizations' plans would be in the folder. */
 export async function chooseMarkets(
   files: DataFiles,
   previous: Folder | undefined,

@@ -77,7 +77,7 @@ export async function runPublish(
   return end(hasFaults ? 1 : 0, markets, options);
 }
 
-/** Rewrites the page and its configuration. Throws a ExplainedError. */
+/** Rewrites the page and its configuration. Throws an ExplainedError. */
 export async function runPageOnly(site: Site, options: PublishOptions = {}): Promise<Published> {
   if (site.previous === undefined)
     throw new ExplainedError(

@@ -7,7 +7,7 @@ const published = /^\/(index\.html|planbase\.json|data\/[a-z]+\.json|page\/[a-z]
 /** A browser keeps saved clients by the page's address, so it must be the same at every start. */
 export const defaultPort = 17_470;
 
-/** Serves a published folder to this machine. Throws a ExplainedError if the port is taken. */
+/** Serves a published folder to this machine. Throws an ExplainedError if the port is taken. */
 export function serveFolder(folder: string, port = 0): Bun.Server<undefined> {
   try {
     return Bun.serve({

@@ -27,14 +27,14 @@ export interface Site {
   readonly previous: Folder | undefined;
   /** What the folder has kept of `PublishOptions.toRequest`. It comes from a file, so check it. */
   readonly request: unknown;
-  /** Publishes the markets that do not get worse, and returns what became of each. Throws a ExplainedError. */
+  /** Publishes the markets that do not get worse, and returns what became of each. Throws an ExplainedError. */
   publish(edition: Edition, options?: PublishOptions): Promise<readonly Change[]>;
-  /** Rewrites the page of a published folder, and reads no plans. Throws a ExplainedError. */
+  /** Rewrites the page of a published folder, and reads no plans. Throws an ExplainedError. */
   publishPage(): Promise<void>;
 }
 
 /**
- * Changes nothing. Throws a ExplainedError if the folder is damaged, or has a page that `publish` did not write.
+ * Changes nothing. Throws an ExplainedError if the folder is damaged, or has a page that `publish` did not write.
  *
  * @param configPath the page's name, logo and so on; without it, those of the previous run stay
  */

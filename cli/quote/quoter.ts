@@ -21,12 +21,12 @@ type Source = Readonly<Partial<Record<'from' | 'url' | 'token' | 'org', string |
 export interface Quoter {
   /** Completes "The plans are …". */
   readonly origin: string;
-  /** Both send a request that changes nothing, and throw a ExplainedError if nothing responds. */
+  /** Both send a request that changes nothing, and throw an ExplainedError if nothing responds. */
   get(path: string): Promise<Response>;
   post(path: string, body: unknown): Promise<Response>;
 }
 
-/** Opens the folder of `--from`, or else the API. Throws a ExplainedError if the folder cannot be read. */
+/** Opens the folder of `--from`, or else the API. Throws an ExplainedError if the folder cannot be read. */
 export async function openQuoter(source: Source, env: Environment, signal: AbortSignal): Promise<Quoter> {
   const { from, url, token } = source;
   if (from !== undefined) {

@@ -35,7 +35,7 @@ export interface UpdateOptions extends Pick<Run, 'folder' | 'values' | 'confirmV
   readonly publishing: PublishOptions;
 }
 
-/** Returns the exit code. Throws a ExplainedError if the folder has nothing that it can update. */
+/** Returns the exit code. Throws an ExplainedError if the folder has nothing that it can update. */
 export async function runUpdate(site: Site, options: UpdateOptions): Promise<number> {
   const { values, publishing } = options;
   const remembered = await readRequest(site);

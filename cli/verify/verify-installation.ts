@@ -29,7 +29,7 @@ const cleanUpMs = 10_000;
 /** A relay records its announcement once RabbitMQ has confirmed it, which can be after a consumer got it. */
 const confirmMs = 1_000;
 
-/** Prints each step, and returns a table of the queries' hits. Throws a ExplainedError that names the step that failed. */
+/** Prints each step, and returns a table of the queries' hits. Throws an ExplainedError that names the step that failed. */
 export async function verifyInstallation({
   api,
   org,
@@ -81,7 +81,7 @@ interface Written {
   readonly after: Headers;
 }
 
-/** The requests for one copy of the sample. Each method throws a ExplainedError unless the API answers as it should. */
+/** The requests for one copy of the sample. Each method throws an ExplainedError unless the API answers as it should. */
 class Trial {
   readonly #api: Api;
   readonly #sample: Sample;

@@ -17,7 +17,7 @@ export function hasClassArchive(instance: Instance): boolean {
 
 /**
  * Starts a node once so that Java stores its loaded classes (class data sharing). Later nodes start in half the time.
- * Java ignores an archive of another Java version. Throws a ExplainedError if the node does not start.
+ * Java ignores an archive of another Java version. Throws an ExplainedError if the node does not start.
  */
 export async function archiveClasses(instance: Instance, signal?: AbortSignal): Promise<void> {
   const folder = join(instance.engineFolder, name);

@@ -67,7 +67,7 @@ export const containerParts: Readonly<Record<Engine, (instance: Instance) => Par
   },
 };
 
-/** Pulls missing images of engines that are not external. Throws a ExplainedError if that fails. */
+/** Pulls missing images of engines that are not external. Throws an ExplainedError if that fails. */
 export async function pullImages(
   instance: Instance,
   external: ReadonlySet<Service>,

@@ -1,7 +1,7 @@
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type CommandOptions, runCommand } from '../run-command.ts';
 
-/** Runs a Docker command and returns its output. Throws a ExplainedError with Docker's message if it fails. */
+/** Runs a Docker command and returns its output. Throws an ExplainedError with Docker's message if it fails. */
 export async function docker(args: readonly string[], options: CommandOptions = {}): Promise<string> {
   if (Bun.which('docker') === null) throw new ExplainedError('docker was not found on the PATH.');
   const failure = `docker ${args.join(' ')} failed:`;

@@ -10,7 +10,7 @@ interface Jars {
   readonly failure: string;
 }
 
-/** Downloads jars and what they need from Maven Central, and checks their checksums. Throws a ExplainedError if that fails. */
+/** Downloads jars and what they need from Maven Central, and checks their checksums. Throws an ExplainedError if that fails. */
 export async function downloadJars(
   { pom, folder, repository, failure }: Jars,
   signal?: AbortSignal,

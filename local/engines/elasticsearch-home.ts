@@ -84,7 +84,7 @@ export function hasElasticsearchHome(instance: Instance): boolean {
 }
 
 /**
- * Downloads Elasticsearch's jars from Maven Central and installs them atomically. Throws a ExplainedError if the download
+ * Downloads Elasticsearch's jars from Maven Central and installs them atomically. Throws an ExplainedError if the download
  * fails.
  */
 export async function makeElasticsearchHome(instance: Instance, signal?: AbortSignal): Promise<void> {

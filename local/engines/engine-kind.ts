@@ -88,7 +88,7 @@ interface ProvideOptions {
 }
 
 /**
- * Pulls images or installs packages for the engines that are not external, and stores the kind. Throws a ExplainedError if
+ * Pulls images or installs packages for the engines that are not external, and stores the kind. Throws an ExplainedError if
  * the requested kind is not possible, or if the instance has data of the other kind.
  */
 export async function provideEngines(
@@ -114,7 +114,7 @@ export async function provideEngines(
   writeEngineKind(instance, kind);
 }
 
-/** Throws a ExplainedError unless Docker responds and its containers can use the network of this machine. */
+/** Throws an ExplainedError unless Docker responds and its containers can use the network of this machine. */
 async function requireLocalDocker(): Promise<void> {
   const info = await readDockerInfo('{{.Name}} {{.SecurityOptions}}');
   // Docker in a virtual machine has another host name, and rootless Docker has its own network.

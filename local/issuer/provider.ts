@@ -143,7 +143,7 @@ function configuration({
   };
 }
 
-/** Shows the login page at each sign-in, so that people can choose another organisation. */
+/** Shows the login page at each sign-in, so that people can choose another organization. */
 function loginPolicy() {
   const policy = interactionPolicy.base();
   const isNew = ({ oidc }: KoaContextWithOIDC) => oidc.result?.login === undefined;
@@ -153,7 +153,7 @@ function loginPolicy() {
 
 /**
  * Grants scopes without asking for consent, because only our own pages sign users in. They request all scopes, but only
- * operators get `plans:admin`: others would see the plans of all organisations in one list.
+ * operators get `plans:admin`: others would see the plans of all organizations in one list.
  */
 async function grantEverything(ctx: KoaContextWithOIDC) {
   const { client, session, provider } = ctx.oidc;

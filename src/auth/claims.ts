@@ -3,9 +3,9 @@ import type { Principal } from './principal.ts';
 
 /** What a token grants, and whose plans it is for. */
 export interface AccessRules {
-  /** The claim that names the organisation; undefined if tokens are not bound to one. */
+  /** The claim that names the organization; undefined if tokens are not bound to one. */
   readonly orgClaim: string | undefined;
-  /** Value of that claim, or verified address of a person → organisation. Other values name it themselves. */
+  /** Value of that claim, or verified address of a person → organization. Other values name it themselves. */
   readonly orgs: ReadonlyMap<string, string>;
   /** Default: `roles`. */
   readonly rolesClaim?: string | undefined;
@@ -20,7 +20,7 @@ export interface ClaimRules extends AccessRules {
   readonly issuer: string;
   /** The token must be for one of them. */
   readonly audiences: readonly string[];
-  /** If set, `orgs` must list this claim's value or the bearer's address, even if tokens are bound to no organisation. */
+  /** If set, `orgs` must list this claim's value or the bearer's address, even if tokens are bound to no organization. */
   readonly listedClaim?: string;
   /** Maximum time from issue to expiry. */
   readonly maxLifetimeS: number;
@@ -33,7 +33,7 @@ export class InvalidTokenError extends Error {
   override readonly name = 'InvalidTokenError';
 }
 
-/** The limit of OpenID Connect Core 1.0 §2 for `sub`, and of the contract for organisations. */
+/** The limit of OpenID Connect Core 1.0 §2 for `sub`, and of the contract for organizations. */
 const maxTextLength = 255;
 /** The types of RFC 9068 §2.1, and those of issuers without a type for access tokens (RFC 7519 §5.1). */
 const acceptedTypes = ['at+jwt', 'application/at+jwt', 'jwt', 'application/jwt'];
@@ -89,7 +89,7 @@ function checkAudience({ aud, client_id: client }: JWTPayload, accepted: readonl
     );
 }
 
-/** Also applies to `plans:admin`, which needs no organisation otherwise. */
+/** Also applies to `plans:admin`, which needs no organization otherwise. */
 function checkListed(payload: JWTPayload, { listedClaim, orgs }: ClaimRules): void {
   if (listedClaim === undefined || findByAddress(payload, orgs) !== undefined) return;
   if (valuesIn(payload, listedClaim).some((value) => typeof value === 'string' && orgs.has(value))) return;
@@ -124,7 +124,7 @@ function findByAddress({ email, email_verified: isVerified }: JWTPayload, orgs: 
   return typeof email === 'string' && isVerified === true ? orgs.get(email) : undefined;
 }
 
-/** Issuers name organisations in a text, in a list, or as the keys of an object. */
+/** Issuers name organizations in a text, in a list, or as the keys of an object. */
 function valuesIn(payload: JWTPayload, claim: string): readonly unknown[] {
   const value = Object.hasOwn(payload, claim) ? payload[claim] : undefined;
   const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -6,9 +6,9 @@ export interface Principal {
   readonly name?: string;
   /** The token's `iss` claim. */
   readonly issuer: string;
-  /** The organisation that the token is bound to; undefined if it names none. */
+  /** The organization that the token is bound to; undefined if it names none. */
   readonly org: string | undefined;
-  /** A message for the caller: why the token names no organisation, although it should. */
+  /** A message for the caller: why the token names no organization, although it should. */
   readonly orgFault?: string;
   /** The scopes of the token (RFC 8693 §4.2), and those that the settings grant for them. */
   readonly scopes: ReadonlySet<string>;

@@ -7,7 +7,7 @@ export interface Issuer {
   readonly audiences?: readonly string[];
   /** Default: that of `AUTH_ORG_CLAIM`. */
   readonly orgClaim?: string;
-  /** Value of that claim, or verified address of a person → organisation. */
+  /** Value of that claim, or verified address of a person → organization. */
   readonly orgs: ReadonlyMap<string, string>;
   /** Whether a token that matches no entry of `orgs` is rejected. */
   readonly onlyListedOrgs?: boolean;

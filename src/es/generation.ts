@@ -33,7 +33,7 @@ export const properties = {
 
 /**
  * Scores depend only on the number of matching terms. The default, BM25, weighs a term by how many documents have it,
- * which would reveal something about the documents of other organisations.
+ * which would reveal something about the documents of other organizations.
  */
 const similarity = { default: { type: 'boolean' } } as const;
 

@@ -232,7 +232,7 @@ export async function findNextRevision(
 
 /**
  * Reads a revision of a plan, even before searches see it. If `org` is given, returns undefined for revisions of other
- * organisations, without reading their content. Throws `Failure('unavailable')`.
+ * organizations, without reading their content. Throws `Failure('unavailable')`.
  */
 export async function getDocument(
   search: Search,

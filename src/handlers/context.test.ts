@@ -12,13 +12,13 @@ const principal = (org: string | undefined, ...scopes: readonly string[]): Princ
 });
 const of = (hasOrgs: boolean) => ({ hasOrgs }) as Context;
 
-test('a token without organisation is refused with the reason', () => {
+test('a token without organization is refused with the reason', () => {
   expect(() => toCaller(of(true), principal(undefined, 'plans:read'))).toThrow(
     expect.objectContaining({ code: 'foreign-org', detail: expect.stringContaining('no `tenant` claim') }),
   );
 });
 
-test('it sees all plans if it has the scope plans:admin, or if organisations are not separated', () => {
+test('it sees all plans if it has the scope plans:admin, or if organizations are not separated', () => {
   const all = { org: undefined, all: true };
   expect(toCaller(of(true), principal(undefined, 'plans:admin'))).toEqual(all);
   expect(toCaller(of(false), principal(undefined, 'plans:read'))).toEqual(all);

@@ -53,7 +53,7 @@ export interface Context extends Pick<Config, HandlerSettings> {
   readonly closing: AbortSignal;
   /** The budget for request bodies in memory. */
   readonly bodies: SharedLimit;
-  /** Whether each token is bound to an organisation. */
+  /** Whether each token is bound to an organization. */
   readonly hasOrgs: boolean;
   readonly requiresOrgPrefix?: boolean;
   readonly signIn?: components['schemas']['SignInSettings'];
@@ -67,8 +67,8 @@ export interface Client {
 }
 
 /**
- * Returns whose plans a principal may see and change: those of its organisation; all with the scope `plans:admin`, or
- * if organisations are not separated. An anonymous caller only ever sees the public organization.
+ * Returns whose plans a principal may see and change: those of its organization; all with the scope `plans:admin`, or
+ * if organizations are not separated. An anonymous caller only ever sees the public organization.
  *
  * @throws {Failure} `foreign-org` if that would be none, because a misspelt claim must not look like an empty store
  */

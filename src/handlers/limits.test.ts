@@ -3,7 +3,7 @@ import { SharedLimit } from '../limits/shared-limit.ts';
 import type { Context } from './context.ts';
 import { acquireSlot } from './limits.ts';
 
-test('each organisation and each administrator has its own slots, which a disconnect does not free', () => {
+test('each organization and each administrator has its own slots, which a disconnect does not free', () => {
   const exports = new SharedLimit({ maxPerCaller: 1, maxTotal: 3 });
   const context = { hasOrgs: true, limits: { exports } } as Context;
   const connection = new AbortController();

@@ -5,7 +5,7 @@ import { type Client, type Context, type Limits, toCaller } from './context.ts';
 import { tooMany, tooManyInTotal } from './too-many.ts';
 
 /**
- * Returns the key by which limits count a caller: its organisation, or its subject if it has none or may see all plans.
+ * Returns the key by which limits count a caller: its organization, or its subject if it has none or may see all plans.
  */
 export function chargedTo(context: Context, principal: Principal): string {
   const { all } = toCaller(context, principal);

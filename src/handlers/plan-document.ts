@@ -50,12 +50,12 @@ export function withoutMove(faults: readonly Fault[]): Fault[] {
 }
 
 /**
- * Returns the faults of a plan that no schema can express: every object must belong to the plan's organisation, and
+ * Returns the faults of a plan that no schema can express: every object must belong to the plan's organization, and
  * each objectId must occur once, or one document would overwrite another in the index. Further ones than `maxFaults`
  * are omitted.
  *
  * If the schema rejects the plan, too, one answer can list all faults. So values that are not objects, ids or
- * organisations are skipped: the schema reports them.
+ * organizations are skipped: the schema reports them.
  */
 export function treeFaults(body: unknown): Fault[] {
   const faults: Fault[] = [];

@@ -40,7 +40,7 @@ export const scopeMissing = (action: 'test' | 'undo' = 'test') =>
     },
   });
 
-/** The fault of a write that would move a plan to another organisation. */
+/** The fault of a write that would move a plan to another organization. */
 export const orgChanged = { pointer: '/_org', detail: 'cannot be changed' } as const;
 
 /**
@@ -67,7 +67,7 @@ export const outdated = () =>
 
 /**
  * Returns the problem for objectIds that the caller cannot use. It names the owner only if the caller may see it. Ids
- * that another organisation uses, and ids that it removed within the last hour, are answered alike.
+ * that another organization uses, and ids that it removed within the last hour, are answered alike.
  *
  * @param body the rejected plan, to locate the ids
  */

@@ -83,7 +83,7 @@ export function toChange(
   };
   const key = headers['idempotency-key'];
   // The key belongs to the plan, because programs may send one with all their requests. A caller that may no longer
-  // change the plans of all organisations has other keys.
+  // change the plans of all organizations has other keys.
   const scope = [params.objectId, write.caller.all];
   // Programs that lack a key may send an empty header.
   const idempotency = key

@@ -9,9 +9,9 @@ interface Caller {
 /** Begins the key of every anonymous caller. */
 export const anonymous = '\t';
 
-/** Returns the key by which limits count a caller: its organisation, or its subject if it has none or is anonymous. */
+/** Returns the key by which limits count a caller: its organization, or its subject if it has none or is anonymous. */
 export function ownerOf({ org, issuer, subject, isAnonymous }: Caller): string {
-  // Names of organisations have no control characters, so these cannot be one.
+  // Names of organizations have no control characters, so these cannot be one.
   if (isAnonymous) return `${anonymous}${subject}`;
   return org ?? `\n${issuer} ${subject}`;
 }

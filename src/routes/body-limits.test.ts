@@ -11,7 +11,7 @@ import { servingOptions } from './serving.fixture.ts';
 const planText = JSON.stringify(plan);
 const bodyBytes = 10_000;
 
-/** Uses the token as the organisation. Tokens that begin with a question mark are verified only after `keys`. */
+/** Uses the token as the organization. Tokens that begin with a question mark are verified only after `keys`. */
 const authenticateAfter =
   (keys: Promise<void>): Authenticate =>
   (authorization) => {
@@ -27,7 +27,7 @@ afterEach(async () => {
   for (const close of closing.splice(0).reverse()) await close();
 });
 
-/** Starts a server that allows 40 000 bytes of bodies in flight per organisation, and 100 000 in total. */
+/** Starts a server that allows 40 000 bytes of bodies in flight per organization, and 100 000 in total. */
 function serve(bodyTimeoutMs: number) {
   const limits = createRequestLimits({
     bodyBytes,
@@ -113,7 +113,7 @@ describe('unfinished bodies', () => {
     expect((await post('a')).status).toBe(201);
   });
 
-  test('of all organisations are limited in total', async () => {
+  test('of all organizations are limited in total', async () => {
     const { port, post, bodies } = serve(10_000);
     for (const org of ['a', 'b', 'c', 'd', 'e']) {
       for (let each = 0; each < 2; each += 1) open(port, org, announced, nearlyAll);

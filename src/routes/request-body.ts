@@ -34,7 +34,7 @@ const maxPrepaidBytes = 4 * 1024;
 
 const utf8 = new TextDecoder();
 
-/** Callers that are not authenticated yet share the budget of one organisation. */
+/** Callers that are not authenticated yet share the budget of one organization. */
 const unknownOwner = '';
 
 /**

@@ -4,7 +4,7 @@ import { RequestRate } from './request-rate.ts';
 
 const caller = (org: string | undefined, subject = 's') => ({ issuer: 'i', subject, org }) as Principal;
 
-test('limits each organisation by itself, and says how many requests are left', () => {
+test('limits each organization by itself, and says how many requests are left', () => {
   using clock = spyOn(performance, 'now').mockReturnValue(0);
   const rate = new RequestRate(2);
   const charge = (principal: Principal) => {
@@ -23,7 +23,7 @@ test('limits each organisation by itself, and says how many requests are left', 
     }),
   );
   expect(charge(caller('b'))).toMatchObject({ ratelimit: '"org";r=1;t=60' });
-  // Without an organisation, each subject counts as one.
+  // Without an organization, each subject counts as one.
   charge(caller(undefined));
   charge(caller(undefined));
   expect(() => charge(caller(undefined))).toThrow();

@@ -67,7 +67,7 @@ export interface ChangePage {
 }
 
 /**
- * Reads the next changes of all organisations. If a change after the position is no longer in the stream, returns the
+ * Reads the next changes of all organizations. If a change after the position is no longer in the stream, returns the
  * oldest position from which all are. Throws `Failure`.
  */
 export async function readChanges(store: Store, position: number): Promise<ChangePage | { oldest: number }> {

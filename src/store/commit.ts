@@ -3,12 +3,12 @@ import { sendUntilAnswered } from './commit-attempts.ts';
 import type { Store } from './connection.ts';
 import type { StatedByClient } from './feed/stream.ts';
 
-/** The plans that a caller may see and change: those of one organisation, or all. */
+/** The plans that a caller may see and change: those of one organization, or all. */
 export interface Caller {
   readonly org: string | undefined;
   readonly all: boolean;
   readonly isAnonymous?: boolean;
-  /** Whether its new IDs must begin with their organisation. Handlers check that. */
+  /** Whether its new IDs must begin with their organization. Handlers check that. */
   readonly needsOrgPrefix?: boolean;
 }
 
@@ -53,7 +53,7 @@ export interface Idempotency {
   readonly key: string;
   /** Distinguishes requests with the same key. */
   readonly fingerprint: string;
-  /** The organisation, or a caller without one. Only its newest 100 000 keys are kept. */
+  /** The organization, or a caller without one. Only its newest 100 000 keys are kept. */
   readonly owner: string;
 }
 

@@ -14,7 +14,7 @@ export interface Commit {
   readonly storedObjects: number;
   /** Whether it frees memory: then Redis runs it even without free memory. */
   readonly frees: boolean;
-  /** The caller's organisation. Organisations take turns with large commits. */
+  /** The caller's organization. Organizations take turns with large commits. */
   readonly org: string;
 }
 
@@ -44,7 +44,7 @@ const objectCost = 300;
  * group is in flight, the next one gathers. A single commit waits only for the rest of the current turn of the event
  * loop. Commits in a group are independent of each other.
  *
- * The cost of a group is limited. A large commit is sent alone, one at a time, and organisations take turns, so that
+ * The cost of a group is limited. A large commit is sent alone, one at a time, and organizations take turns, so that
  * small commits wait for at most one large commit.
  */
 export class GroupCommit {
@@ -52,7 +52,7 @@ export class GroupCommit {
   #small: Waiting[] = [];
   /** Number of unanswered calls with small commits. */
   #inFlight = 0;
-  /** By organisation; the first one has the next turn. */
+  /** By organization; the first one has the next turn. */
   readonly #large = new Map<string, Waiting[]>();
   #isLargeInFlight = false;
 
@@ -113,7 +113,7 @@ export class GroupCommit {
     if (turn === undefined) return;
     const [org, queue] = turn;
     const next = queue.shift();
-    // An organisation with more commits goes to the end of the queue.
+    // An organization with more commits goes to the end of the queue.
     this.#large.delete(org);
     if (queue.length > 0) this.#large.set(org, queue);
     if (next !== undefined) void this.#execute([next], () => this.#sendLarge());

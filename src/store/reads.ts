@@ -42,7 +42,7 @@ export function mayRead(caller: Caller, org: string | null | undefined): boolean
 }
 
 /**
- * Limits how many plans Redis reads for an organisation at a time: their bodies take memory there, and delay the answers
+ * Limits how many plans Redis reads for an organization at a time: their bodies take memory there, and delay the answers
  * to all others on the same connection. Anonymous callers have their own turns.
  */
 export const bodyReads = new Turns(16);
@@ -151,7 +151,7 @@ export async function readPendingPlans({ redis, names }: Store, plans: readonly 
  * Reads the oldest pending revision of each scope, in one call; infinite if there is none. The projection shows
  * everything before it. Throws `Failure('unavailable')`.
  *
- * @param scopes each `[projection, org]` as JSON, with an empty org for all organisations
+ * @param scopes each `[projection, org]` as JSON, with an empty org for all organizations
  */
 export async function readOldestPending(store: Store, scopes: readonly string[]): Promise<number[]> {
   // Only `Waits` makes them.

@@ -63,7 +63,7 @@ test('a replayed create returns the plan only to a token with plans:read', async
   expect([again.headers.get('etag'), await again.text()]).toEqual([first.headers.get('etag'), '']);
 });
 
-test('a write is not replayed to a caller without access to the organisation', async () => {
+test('a write is not replayed to a caller without access to the organization', async () => {
   const body = planNumber(unique());
   const key = { 'idempotency-key': unique() };
   const of = async (scope: string) => ({ ...key, ...(await authorize({ scope, org: 'other.example' })) });

@@ -9,7 +9,7 @@ import { until } from '../support/until.ts';
 const [redis, issuer] = await Promise.all([startRedis(), startIssuer()]);
 const env = { REDIS_URL: redis.url, AUTH_ISSUER: issuer.url };
 
-test('organisations are separate, even with an empty claim, unless this is disabled', async () => {
+test('organizations are separate, even with an empty claim, unless this is disabled', async () => {
   const closed = await startApi({ ...env, AUTH_ORG_CLAIM: '' });
   const open = await startApi({ ...env, AUTH_ORGS: 'off' });
   const as = async (org: string) => ({ authorization: `Bearer ${await issuer.sign({ org })}` });

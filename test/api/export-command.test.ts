@@ -6,7 +6,7 @@ import { api, token } from '../support/planbase.ts';
 import { unique } from '../support/plans.ts';
 
 const folder = makeFolder();
-// A new organisation, because an export returns all of its plans.
+// A new organization, because an export returns all of its plans.
 const org = `${unique()}.example`;
 const bearer = await token({ org });
 

@@ -4,13 +4,13 @@ import { importAll, ndjson } from '../support/imports.ts';
 import { api, call, token } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 
-// A new organisation, because an export returns all of its plans.
+// A new organization, because an export returns all of its plans.
 const org = `${unique()}.example`;
 const bearer = await token({ org });
 const read = (method: string, query = '', authorization = bearer) =>
   call(method, `/v1/exports${query}`, { headers: { authorization: `Bearer ${authorization}` } });
 
-test('an export has all plans of the organisation byte for byte, and a Change-Token', async () => {
+test('an export has all plans of the organization byte for byte, and a Change-Token', async () => {
   expect(await (await read('GET')).text()).toBe('');
   const plans = Array.from({ length: 20 }, () =>
     canonical(JSON.parse(JSON.stringify(planNumber(unique())).replaceAll('example.com', org))),

@@ -102,7 +102,7 @@ test('writes that wait are limited, until their clients disconnect', async () =>
   await untilWaits(0);
 });
 
-test('imports of one organisation take at most 64 MiB, until their clients disconnect', async () => {
+test('imports of one organization take at most 64 MiB, until their clients disconnect', async () => {
   const bodyBytes = async () => (await scrape(roomy.url)).value('planbase_body_bytes') ?? 0;
   const before = residentMiB(roomy.pid);
   const head = 'POST /v1/imports HTTP/1.1\r\nContent-Type: application/x-ndjson\r\nContent-Length: 2000000';

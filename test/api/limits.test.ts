@@ -88,7 +88,7 @@ test.each([
   expect(await response.json()).toMatchObject({ detail: expect.stringContaining(`0 open ${what}`) });
 });
 
-test('an import counts among those of its organisation until it ends', async () => {
+test('an import counts among those of its organization until it ends', async () => {
   const another = () => send('POST', '/v1/imports', planLine(unique()), { 'content-type': ndjson });
   const dialogue = new Dialogue(`${api.url}/v1/imports`, await token(), planLine(unique()));
   expect(shortAnswer(await dialogue.answer())).toBe('1 201 created');

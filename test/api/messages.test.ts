@@ -109,7 +109,7 @@ describe('a rejected plan', () => {
       expect((await patch(type, removal)).detail).toEndWith('as application/json-patch+json.');
   });
 
-  test('has one error if a patch changes the organisation', async () => {
+  test('has one error if a patch changes the organization', async () => {
     const plan = planNumber(unique());
     expect((await call('POST', '/v1/plans', { body: plan })).status).toBe(201);
     const patch = { body: { _org: 'other.example' }, headers: { 'if-match': '*' } };
@@ -131,7 +131,7 @@ describe('a rejected plan', () => {
     });
   });
 
-  test('of another organisation reports the organisation of the token', async () => {
+  test('of another organization reports the organization of the token', async () => {
     const authorization = `Bearer ${await token({ org: 'other.example' })}`;
     const { status, detail } = await post(planNumber(unique()), { authorization });
     expect([status, detail]).toEqual([403, expect.stringContaining('the organization "other.example"')]);

@@ -7,7 +7,7 @@ import { type Plan, planNumber, unique } from '../support/plans.ts';
 const otherToken = await token({ org: 'other.example' });
 const asOther = { authorization: `Bearer ${otherToken}` };
 
-/** Makes a plan of another organisation with unused ids. */
+/** Makes a plan of another organization with unused ids. */
 const theirs = (): Plan =>
   JSON.parse(JSON.stringify(planNumber(unique())).replaceAll('example.com', 'other.example'));
 
@@ -21,7 +21,7 @@ async function readProblem(response: Response, ...ids: readonly string[]): Promi
   return [response.status, problem];
 }
 
-describe("another organisation's objectIds", () => {
+describe("another organization's objectIds", () => {
   test('give the same conflict for a plan and for an object of a plan', async () => {
     const ours = planNumber(unique());
     expect((await call('POST', '/v1/plans', { body: ours })).status).toBe(201);

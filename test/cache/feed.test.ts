@@ -80,7 +80,7 @@ test('event streams of all processes have every change once and in order', async
   console.log(`${expected.length} changes, to each of ${listeners.length} listeners`);
 });
 
-test('a change of another organisation is not sent, but advances the position', async () => {
+test('a change of another organization is not sent, but advances the position', async () => {
   const since = await head();
   const others = await authorize({ org: 'other.example' });
   const events = await listen(here.url, since, others);

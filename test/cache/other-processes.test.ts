@@ -52,7 +52,7 @@ test('no-cache and If-Match bypass the cache', async () => {
   expect(known).toMatchObject({ status: 304, body: '' });
 });
 
-test('cached plans are visible only to their own organisation', async () => {
+test('cached plans are visible only to their own organization', async () => {
   const { path } = await create(here.url);
   await untilCached(there.url, path);
   const others = await authorize({ org: 'other.example' });

@@ -10,7 +10,7 @@ export type Customer = ReturnType<typeof newCustomer>;
 /** Answers a request of a program, usually by `forward`. */
 export type Gateway = (request: Request, forward: () => Promise<Response>) => Promise<Response>;
 
-/** Makes a new organisation with programs that use Planbase through a gateway. */
+/** Makes a new organization with programs that use Planbase through a gateway. */
 export function newCustomer(gateway: Gateway = (_, forward) => forward()) {
   const org = `${unique()}.example`;
   const server = Bun.serve({

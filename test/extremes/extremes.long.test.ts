@@ -100,7 +100,7 @@ test('texts, amounts and ids', async () => {
   }
 });
 
-test('organisations, types and days', async () => {
+test('organizations, types and days', async () => {
   const short = texts.filter((text) => !/\p{Cc}/u.test(text)).map((text) => text.slice(0, 64));
   for (const [i, creationDate] of days.entries()) {
     const _org = [...`${short[i]}org`, ...'\u{10FFFD}'.repeat(255)].slice(0, 60).join('');

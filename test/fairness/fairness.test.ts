@@ -26,7 +26,7 @@ async function repeat(isOver: () => boolean, work: (turn: number) => Promise<unk
   for (let turn = 0; !isOver(); turn++) await work(turn);
 }
 
-/** Creates a small plan of another organisation. Returns its id, and the duration in milliseconds. */
+/** Creates a small plan of another organization. Returns its id, and the duration in milliseconds. */
 async function writeSmall(): Promise<readonly [string, number]> {
   const plan = newPlan();
   const beganMs = performance.now();
@@ -58,7 +58,7 @@ const countLargeFound = async () => {
   return (await search({ size: 0, track_total_hits: true, query }, names.plans)).total;
 };
 
-test('small writes neither fail nor wait for the backlog of a busy organisation', async () => {
+test('small writes neither fail nor wait for the backlog of a busy organization', async () => {
   const idle: number[] = [];
   for (let i = 0; i < 50; i++) idle.push((await writeSmall())[1]);
   await planbase.untilAtRest();

@@ -99,7 +99,7 @@ test('deletes its plans also when it is interrupted', async () => {
 });
 
 test('exits with 1 if checks fail', async () => {
-  // A token of an organisation that may not write these plans.
+  // A token of an organization that may not write these plans.
   const token = await fetchToken(instance, process.env, { ...defaultTokenRequest, org: 'load.example' });
   const { code, output } = await runLoad(
     'freshness',

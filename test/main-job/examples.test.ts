@@ -40,7 +40,7 @@ test('the example plans answer the question of the tour, and are written once', 
   ]);
 });
 
-test('plans of any organisation that are no examples are found', async () => {
+test('plans of any organization that are no examples are found', async () => {
   const redis = await startRedis();
   const { names, redis: client } = redis.store;
   const reading = { instance: openInstance('test', process.env), token: bearer, print: () => {} };

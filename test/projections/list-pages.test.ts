@@ -47,7 +47,7 @@ test('lists the indexed properties of the plans that cover a service', async () 
   });
 });
 
-test('organisations see only their own plans, and administrators all', async () => {
+test('organizations see only their own plans, and administrators all', async () => {
   const other = await authorize({ org: 'other.example' });
   const scope = 'plans:read plans:admin';
   const admin = await authorize({ scope, org: 'third.example' });

@@ -39,7 +39,7 @@ test('successive owners of a plan see only their own revisions', async () => {
   const asAdmin = await authorize({ scope: 'plans:read plans:admin', org: 'third.example' });
 
   const ours = [await create(plan), await remove(plan)];
-  // The id is reserved for the first organisation, so only an administrator can give it to another one.
+  // The id is reserved for the first organization, so only an administrator can give it to another one.
   const last = await create(
     theirs,
     await authorize({ scope: 'plans:read plans:write plans:admin', org: other }),
@@ -66,7 +66,7 @@ test('successive owners of a plan see only their own revisions', async () => {
   expect([await readThen(), await readThen(asOther), await readThen(asAdmin)]).toEqual([200, 404, 200]);
 });
 
-test('revisions that the stream has dropped are read from the history, by their organisation only', async () => {
+test('revisions that the stream has dropped are read from the history, by their organization only', async () => {
   const plan = planNumber(unique());
   const [first, deleted, last] = [await create(plan), await remove(plan), await create(plan)].map(Number);
   await walk(toPath(plan), { 'change-token': `${last}` });
@@ -114,7 +114,7 @@ test('the released readNewest gives the newest revision of each plan, and whethe
   ]);
 });
 
-test('revisions of other plans and of other organisations are 404', async () => {
+test('revisions of other plans and of other organizations are 404', async () => {
   const plan = planNumber(unique());
   const revision = await create(plan);
   const headers = { 'change-token': revision };

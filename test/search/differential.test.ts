@@ -8,7 +8,7 @@ import { words } from './plans.ts';
 import { makeWorld, type SearchResult, toResult, type World } from './world.ts';
 
 /*
- * The API finds the same as Elasticsearch itself in an index that has nothing of other organisations.
+ * The API finds the same as Elasticsearch itself in an index that has nothing of other organizations.
  */
 
 const copy = `copy-${unique()}`;
@@ -114,7 +114,7 @@ const isComplete = process.env['PLANBASE_TEST_EVERYTHING'] === '1';
 const searches = isComplete ? 2_000 : 200;
 const seed = isComplete ? Number(process.env['PLANBASE_TEST_SEED'] ?? 1) : 1;
 
-test(`${searches} generated searches find the same as without other organisations`, async () => {
+test(`${searches} generated searches find the same as without other organizations`, async () => {
   const random = makeRandom(seed);
   const { orgs, ownWords } = world;
   let found = 0;

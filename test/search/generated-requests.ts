@@ -8,7 +8,7 @@ type SearchQuery = Schemas['SearchQuery'];
 
 /** Values for requests. */
 export interface Vocabulary {
-  /** Ids of documents of all organisations. */
+  /** Ids of documents of all organizations. */
   readonly ids: readonly string[];
   readonly orgs: readonly string[];
   /** Names of services. */

@@ -146,7 +146,7 @@ test.each([
   expect((await list(query)).body).toEqual({ items: [], unmatched });
 });
 
-test('an empty list of an organisation without plans blames no filter', async () => {
+test('an empty list of an organization without plans blames no filter', async () => {
   const headers = await authorize({ org: `${unique()}.example` });
   const answer = await call('GET', '/v1/plans?state=TX', { headers });
   expect(await answer.json()).toEqual({ items: [], unmatched: ['org'] });
@@ -222,7 +222,7 @@ test('hits have the values by which they are sorted, and the entity tag of their
   expect(hits[0]).not.toHaveProperty('source');
 });
 
-test('hits say whose they are if the token gives access to several organisations', async () => {
+test('hits say whose they are if the token gives access to several organizations', async () => {
   const search = { query: { term: { issuer } }, size: 1, _source: false };
   expect((await toResult(adminToken, search)).hits[0]).toHaveProperty('_org', 'example.com');
   expect((await toResult(await token(), search)).hits[0]).not.toHaveProperty('_org');

@@ -7,7 +7,7 @@ import { createPlans } from '../support/searchable.ts';
 
 /*
  * Compares filters, sorting and texts of the list of plans, and suggestions, with the same plans in memory. Another
- * organisation has plans with the same names.
+ * organization has plans with the same names.
  */
 const run = unique();
 const word = `zq${run}`;
@@ -162,7 +162,7 @@ describe('suggestions', () => {
     expect(await limited.json()).toEqual({ serviceNames: [eye, yearly], planTypes: [] });
   });
 
-  test("are limited to the caller's organisation, except for administrators", async () => {
+  test("are limited to the caller's organization, except for administrators", async () => {
     const own = { ...planNumber(`${run}-own`), planType: `own${run}` };
     await createPlans([toOtherOrg(own)], other);
     expect((await suggest(`own${run}`, other)).planTypes).toEqual([`own${run}`]);

@@ -104,7 +104,7 @@ test('a search does not count as open after a failed first page, or after its la
   expect((await search()).status).toBe(429);
 });
 
-test('an administrator finds documents of all organisations', async () => {
+test('an administrator finds documents of all organizations', async () => {
   const query = { terms: { _org: Object.values(world.orgs) } };
   const all = await toResult(adminToken, { size: 0, query, track_total_hits: true });
   const count = world.plans.theirs.flatMap(listIds).length;

@@ -14,7 +14,7 @@ export type SearchResult = components['schemas']['SearchResult'];
 
 export interface World {
   readonly orgs: { readonly ours: string; readonly theirs: string };
-  /** Words that only plans of one organisation have. */
+  /** Words that only plans of one organization have. */
   readonly ownWords: { readonly ours: string; readonly theirs: string };
   readonly plans: { readonly ours: readonly Plan[]; readonly theirs: readonly Plan[] };
   readonly tokens: { readonly ours: string; readonly theirs: string };
@@ -24,8 +24,8 @@ export interface World {
 }
 
 /**
- * Creates plans of two organisations with the same values, and documents of one below those of the other. The store
- * never allows this, but the index may have such documents for a moment when an id moves to another organisation.
+ * Creates plans of two organizations with the same values, and documents of one below those of the other. The store
+ * never allows this, but the index may have such documents for a moment when an id moves to another organization.
  */
 export async function makeWorld(count: number): Promise<World> {
   const random = makeRandom(20_171_212);
@@ -76,7 +76,7 @@ export async function makeWorld(count: number): Promise<World> {
 }
 
 /**
- * Writes objects of the other organisation to the index, as children of our plans and services. Returns their ids, which
+ * Writes objects of the other organization to the index, as children of our plans and services. Returns their ids, which
  * begin with `planted-`.
  */
 async function plant(run: string, ours: readonly Plan[], theirs: readonly Plan[]): Promise<string[]> {
@@ -128,5 +128,5 @@ export async function toResult(bearer: string, body: unknown): Promise<SearchRes
   return result;
 }
 
-/** A token with access to all organisations. */
+/** A token with access to all organizations. */
 export const adminToken = await token({ scope: 'plans:read plans:admin' });

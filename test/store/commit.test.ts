@@ -32,7 +32,7 @@ test('a delete stores the removed objects with its revision', async () => {
   expect(await store.redis.hgetall('{planbase}:objects')).toEqual({ p: 'p', c2: 'p', c3: 'p' });
 });
 
-test('a delete is reported as pending, but only to its organisation', async () => {
+test('a delete is reported as pending, but only to its organization', async () => {
   await create('p');
   const committed = Number(await remove('p'));
   expect(await readIndexing(store, mine, 'p')).toMatchObject({ committed, searchable: 0, state: 'pending' });
@@ -61,7 +61,7 @@ test.each([
     (await send(plan, { operation, ...conditions, caller })).outcome;
   expect(await attempt('none')).toBe(without);
   await create('p', { body: '{"a":1}' });
-  // For others, there is no plan, and they cannot create one for this organisation.
+  // For others, there is no plan, and they cannot create one for this organization.
   expect(await attempt('p', theirs)).toBe(without === 'committed' ? 'foreign-org' : without);
   expect(await attempt('p')).toBe(otherwise);
 });
@@ -99,7 +99,7 @@ test('an idempotency key stores for a day that a replacement has changed nothing
   expect(await store.redis.ttl('{planbase}:idempotency:o:k')).toBeWithin(86_000, 86_401);
 });
 
-test('only the newest 100 000 idempotency keys of an organisation are kept', async () => {
+test('only the newest 100 000 idempotency keys of an organization are kept', async () => {
   const write = (key: string) => create(key, { idempotency: { key, fingerprint: 'f', owner: 'o' } });
   const kept = () => store.redis.exists('{planbase}:idempotency:o:a');
   await write('a');

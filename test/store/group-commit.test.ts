@@ -38,7 +38,7 @@ test('removes large plans one at a time', async () => {
   expect(await calls()).toBe(2);
 });
 
-test('sends large commits one at a time, in turns between organisations', async () => {
+test('sends large commits one at a time, in turns between organizations', async () => {
   const large = 'x'.repeat(70_000);
   const made: string[] = [];
   const write = async (plan: string, org: string, body: string) => {

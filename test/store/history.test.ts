@@ -55,7 +55,7 @@ test('claims revisions with all their data, and only once', async () => {
   ]);
   expect(hasMore).toBe(false);
   await create('r');
-  // Its organisation is claimed.
+  // Its organization is claimed.
   expect((await claim()).plans).toEqual([]);
   await mark();
   const rest = await claim();
@@ -79,7 +79,7 @@ test('a revision that was not stored is claimed again', async () => {
   expect((await claim()).plans).toEqual(['p']);
 });
 
-test('claims an equal share of each organisation, those that have waited longest first', async () => {
+test('claims an equal share of each organization, those that have waited longest first', async () => {
   const body = JSON.stringify('x'.repeat(1_000));
   for (const plan of ['a1', 'a2', 'a3', 'a4', 'a5']) await create(plan, { org: 'a', body });
   for (const plan of ['b1', 'b2']) await create(plan, { org: 'b', body });
@@ -128,7 +128,7 @@ test('reads a revision of the plan from the stream', async () => {
     revision: Number(second),
     body: '{}',
   });
-  // The result does not reveal whether another plan or organisation has the revision.
+  // The result does not reveal whether another plan or organization has the revision.
   expect(await readRevision(store, everyone, 'p', second)).toBe('hidden');
   expect(await readRevision(store, { org: 'other', all: false }, 'q', second)).toBe('hidden');
 });

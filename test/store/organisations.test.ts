@@ -16,7 +16,7 @@ const remove = (plan: string, org: string) => own.remove(plan, { caller: callerO
 const members = (key: string) => store.redis.zrange(`{planbase}:${key}`, '0', '-1', 'WITHSCORES');
 const keys = async () => (await store.redis.keys('{planbase}:*')).map((key) => key.slice(11)).toSorted();
 
-test('counts the pending plans of an organisation', async () => {
+test('counts the pending plans of an organization', async () => {
   const backlog = async () => (await readBacklogs(store, ['a.example'])).byOrg.get('a.example');
   await create('p', 'a.example');
   await create('q', 'b.example');
@@ -27,11 +27,11 @@ test('counts the pending plans of an organisation', async () => {
   expect(await backlog()).toBe(1);
 });
 
-test('a plan that changes its organisation is pending for both', async () => {
+test('a plan that changes its organization is pending for both', async () => {
   const created = await create('p', 'a.example');
   await markPlans('p');
   const deleted = await remove('p', 'a.example');
-  // The id is reserved for a.example, so only an administrator can give it to another organisation.
+  // The id is reserved for a.example, so only an administrator can give it to another organization.
   await create('p', 'b.example', { caller: { org: 'b.example', all: true } });
   expect(await members('plans:a.example')).toEqual([]);
   expect(await members('pending:org:a.example')).toEqual(['p', deleted]);
@@ -66,7 +66,7 @@ describe('an objectId that a commit removed', () => {
   const attempt = (plan: string, org: string, objects = [plan]) =>
     send(plan, { operation: 'create', org, objects, body: '{}', caller: callerOf(org) });
 
-  test('is reserved for its organisation', async () => {
+  test('is reserved for its organization', async () => {
     await create('p', 'a.example', { objects: ['p', 'c'] });
     const used = await attempt('q', 'b.example', ['q', 'p', 'c']);
     await remove('p', 'a.example');

@@ -18,7 +18,7 @@ type Fields<Operation> = Partial<Omit<Extract<CommitRequest, { operation: Operat
 export type Given = { readonly operation?: CommitRequest['operation'] } & Fields<'create'> &
   Fields<'replace' | 'patch' | 'check'>;
 
-/** Makes a write of somebody with access to all organisations, by default of a plan without other objects. */
+/** Makes a write of somebody with access to all organizations, by default of a plan without other objects. */
 export function request(plan: string, given: Given): CommitRequest {
   const document = given.operation !== 'delete' && { org: 'o', objects: [plan], body: '{}' };
   return { plan, caller: everyone, actor: '', trace: '', ...document, ...given } as CommitRequest;

@@ -63,7 +63,7 @@ beforeAll(async () => {
   }
 }, 120_000);
 
-describe('with 64 MB of other organisations', () => {
+describe('with 64 MB of other organizations', () => {
   test.each([
     ['a token without an organisation', nobody, []],
     ['another organisation', quiet, []],

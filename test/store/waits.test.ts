@@ -24,7 +24,7 @@ const oldest = async (projection: string, org = '') => {
 };
 
 describe('a Change-Token', () => {
-  test("waits only for the caller's organisation", async () => {
+  test("waits only for the caller's organization", async () => {
     await write('backlog', 'a');
     const token = await write('mine', 'b');
     let isVisible = false;
@@ -72,7 +72,7 @@ describe('a Change-Token', () => {
     for (let i = 0; i < 1_200; i++) revisions.push(await write(`p${i}`, 'a'));
     const other = await write('q', 'b');
     expect(await oldest('history', 'a')).toBe(Number(revisions[0]));
-    // Leave entries in the list of the organisation, as if the process did not know the organisation.
+    // Leave entries in the list of the organization, as if the process did not know the organization.
     const marked = revisions.slice(0, -1);
     await store.redis.zrem('{planbase}:pending:history', ...marked);
     expect(await oldest('history', 'a')).toBe(Number(revisions[1_000]));

@@ -5,7 +5,7 @@ import { call, until } from './planbase.ts';
 /**
  * Creates plans, waits until lists and searches include them, and deletes them `atEnd`.
  *
- * @param by headers of their organisation
+ * @param by headers of their organization
  */
 export async function createPlans(
   plans: readonly { readonly objectId: string }[],

@@ -10,13 +10,13 @@ import type { Organisation } from './organisations.ts';
 
 const pollMs = 500;
 
-/** An organisation with its clients and its replica. */
+/** An organization with its clients and its replica. */
 export interface Group {
   readonly organisation: Organisation;
   /** Reaches the API without the proxies that faults can disturb. */
   readonly api: Api;
   readonly clients: readonly Client[];
-  /** Returns a copy of the organisation's plans, maintained by export and feed. */
+  /** Returns a copy of the organization's plans, maintained by export and feed. */
   readonly readReplica: () => Promise<Versions>;
 }
 

@@ -6,7 +6,7 @@ export interface PlanSize {
   readonly words: number;
 }
 
-/** An organisation and the workload of its clients. */
+/** An organization and the workload of its clients. */
 export interface Organisation {
   readonly org: string;
   readonly clients: number;

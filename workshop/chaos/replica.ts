@@ -5,7 +5,7 @@ import type { Versions } from '../journal/plans.ts';
 const everyMs = 500;
 
 /**
- * Maintains a copy of an organisation's plans by export and feed, during all faults. Returns a function that fetches the
+ * Maintains a copy of an organization's plans by export and feed, during all faults. Returns a function that fetches the
  * last changes and returns the plans; call it when nothing is pending.
  */
 export function keepReplica({ url, token }: Api): () => Promise<Versions> {

@@ -45,7 +45,7 @@ export interface Report extends Verdict {
   readonly organisations: readonly OrganisationReport[];
 }
 
-/** The results of one organisation. */
+/** The results of one organization. */
 export interface OrganisationReport {
   readonly org: string;
   readonly clients: readonly Client[];

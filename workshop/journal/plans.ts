@@ -25,7 +25,7 @@ export async function readStored(
   return { revision, text };
 }
 
-/** Returns all plans of an organisation that a search finds. */
+/** Returns all plans of an organization that a search finds. */
 async function readFound(api: Api, org: string): Promise<Versions> {
   const path = `/v1/plans?org=${encodeURIComponent(org)}&limit=100`;
   const found = await readList<{ readonly objectId: string; readonly revision: number }>(api, path);
@@ -66,7 +66,7 @@ export interface Compared {
 const pollMs = 500;
 
 /**
- * Compares plans of an organisation with the store, and the store with a search, which gets `withinMs` to catch up.
+ * Compares plans of an organization with the store, and the store with a search, which gets `withinMs` to catch up.
  *
  * @param expected a plan is `unknown` if a write without an answer may have changed it
  */

@@ -22,7 +22,7 @@ interface LoadRequest {
   /** Name of the script in load/, without `.ts`. */
   readonly script: string;
   readonly api: Api;
-  /** The organisation that owns the plans. */
+  /** The organization that owns the plans. */
   readonly org: string;
   /** The API of the local instance with a token for `/v1/pipeline`; undefined for another API. */
   readonly admin: Api | undefined;

@@ -33,7 +33,7 @@ const toNotice = (text: string, status: number) =>
 
 /**
  * Serves a build of the page twice: at `/` as a published folder of the example plans, and at `/explore` in front of an
- * API, which gets all other requests. `show` replaces the build, and reloads the open tabs. Throws a ExplainedError if the port
+ * API, which gets all other requests. `show` replaces the build, and reloads the open tabs. Throws an ExplainedError if the port
  * is taken.
  */
 export async function servePage(port: number, apiUrl: string, first: Built) {

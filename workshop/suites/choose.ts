@@ -26,7 +26,7 @@ export type Scope = 'default' | 'ci' | 'all';
 export const browserSuites = ['docs', 'explorer'];
 
 /**
- * Chooses suites by operands, which are names of suites or test files, or else by the scope. Throws a ExplainedError for an
+ * Chooses suites by operands, which are names of suites or test files, or else by the scope. Throws an ExplainedError for an
  * unknown operand.
  *
  * @param root folder of the project

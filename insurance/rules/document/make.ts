@@ -36,7 +36,7 @@ export interface PlanDraft {
 export const careCosts = ['birthCost', 'diabetesCost', 'fractureCost'] as const;
 
 /**
- * Makes a plan whose ids depend only on the organisation, the insurer's id and the year, so that a repeated import finds
+ * Makes a plan whose ids depend only on the organization, the insurer's id and the year, so that a repeated import finds
  * the same objects. Its own copay is the highest of its benefits: a list with a maximum copay must not return a plan
  * that charges more.
  */

@@ -6,7 +6,7 @@ import type { Names } from '../../names.ts';
  */
 
 /**
- * The lanes, each with a work queue. Large plans, and plans of an organisation with a backlog, use the bulk lane, so that
+ * The lanes, each with a work queue. Large plans, and plans of an organization with a backlog, use the bulk lane, so that
  * they do not delay others.
  */
 export const lanes = ['quick', 'bulk'] as const;

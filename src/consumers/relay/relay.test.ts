@@ -14,7 +14,7 @@ test('batches the changes of each lane in order: deletions and small plans are q
   ]);
 });
 
-test('sends plans of an organisation with more than 1 000 pending ones to the bulk lane', () => {
+test('sends plans of an organization with more than 1 000 pending ones to the bulk lane', () => {
   expect([group([1], 1_000), group([1], 1_001)]).toEqual([[['quick', [1]]], [['bulk', [1]]]]);
 });
 

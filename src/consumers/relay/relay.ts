@@ -44,7 +44,7 @@ const blockMs = 1_000;
 const maintenanceEveryMs = 2_000;
 const retireAfterMs = 3_600_000;
 const maxBackoffMs = 2_000;
-/** Maximum number of pending plans with which an organisation may use the quick lane. */
+/** Maximum number of pending plans with which an organization may use the quick lane. */
 const maxQuickPending = 1_000;
 /** The same limit in bytes, assuming that they are as large as the announced plan. */
 const maxQuickPendingBytes = 524_288;
@@ -156,7 +156,7 @@ async function announceAll(
 
 /**
  * Groups changes by lane, and splits each lane into messages within their limits. Keeps the order of a lane. Large plans,
- * and those of an organisation with a backlog, use the bulk lane, so that they do not delay others. But a small backlog
+ * and those of an organization with a backlog, use the bulk lane, so that they do not delay others. But a small backlog
  * never lines up behind a large one.
  */
 export function groupBatches(changes: readonly Change[], { total, byOrg }: Backlogs): Batch[] {

@@ -33,7 +33,7 @@ export function typeBeginsWith(text: string): Query {
   return { prefix: { planType: { value, case_insensitive: isCheapPattern(value) } } };
 }
 
-/** Matches documents of an organisation, or all if it is undefined; for a filter. */
+/** Matches documents of an organization, or all if it is undefined; for a filter. */
 export const ofOrg = (org: string | undefined): Query[] => {
   return org === undefined ? [] : [{ term: { _org: org } }];
 };

@@ -57,7 +57,7 @@ export interface PlanFilter extends ServiceFilter {
   readonly createdTo?: string | undefined;
 }
 
-/** Returns the filter as clauses for plan documents. Clauses for other documents are restricted to the organisation. */
+/** Returns the filter as clauses for plan documents. Clauses for other documents are restricted to the organization. */
 export function planClauses(filter: PlanFilter & ServiceKind, earlier?: EarlierIndex): Query[] {
   const { org, variant, q, validOn, createdFrom, createdTo } = filter;
   const child = (type: string, clauses: readonly Query[]): Query => {

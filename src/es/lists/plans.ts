@@ -144,7 +144,7 @@ async function readCounts(
   };
 }
 
-/** Finds the conditions that no plan meets even alone. Without any plan of the organisation, this is only `org`. */
+/** Finds the conditions that no plan meets even alone. Without any plan of the organization, this is only `org`. */
 export async function findUnmatched(
   search: Search,
   filter: PlanFilter,

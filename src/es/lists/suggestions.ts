@@ -37,7 +37,7 @@ interface Bounds extends Searcher {
 const terminateAfter = 300_000;
 
 /**
- * Finds names and types that complete a text, in the documents of an organisation, or of all if it is undefined. After
+ * Finds names and types that complete a text, in the documents of an organization, or of all if it is undefined. After
  * the time-out, returns those found so far. Throws `Failure('unavailable')`.
  */
 export async function findSuggestions(

@@ -41,7 +41,7 @@ const encoder = new TextEncoder();
  *
  * reading   A chunk is requested: reads changes after the position, from memory or from Redis. If there are none, it
  *           waits until the tail has a change that the caller may see, and after `feedHeartbeatMs` sends a comment
- *           instead, with its position as the id, so that a client whose organisation is quiet does not fall behind.
+ *           instead, with its position as the id, so that a client whose organization is quiet does not fall behind.
  * resting   No chunk is requested: the client has not read the last one yet. If changes wait for `feedSlowMs`, the client
  *           is disconnected.
  * ended     The stream sends the reason (`resync`, `expired`, `slow`, `stopping`) and closes; or the client is gone, or

@@ -14,7 +14,7 @@ export interface HitOptions {
   readonly source: Schemas['SearchSource'] | undefined;
   /** Inner hits of the whole request, by name. */
   readonly inner: ReadonlyMap<string, InnerHits>;
-  /** Whether hits may belong to several organisations, and so say to which. */
+  /** Whether hits may belong to several organizations, and so say to which. */
   readonly hasOrgs: boolean;
 }
 

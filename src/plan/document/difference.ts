@@ -20,7 +20,7 @@ export interface Difference {
 export const maxChanges = 1_000;
 
 /**
- * Compares the content of two plans, or of two revisions of one. Ids, organisations and the order of lists do not count.
+ * Compares the content of two plans, or of two revisions of one. Ids, organizations and the order of lists do not count.
  * Benefits are matched by code. Those without one, and services, are matched by id, or by name between different plans.
  * Takes linear time.
  */

@@ -6,7 +6,7 @@ import type { Recent } from './recent.ts';
 
 /**
  * A cached plan. It consists of few heap objects, because each costs a miss of the processor's caches when one of many
- * plans is read: the revision is an inline number, and plans share the string of their organisation.
+ * plans is read: the revision is an inline number, and plans share the string of their organization.
  */
 export interface CacheEntry {
   /** The body that a read returns. */
@@ -24,7 +24,7 @@ export interface Fill {
 
 /** Maximum number of own commits that the tail has not reached: more than the fastest writers make in a second. */
 const maxAhead = 10_000;
-/** Maximum number of shared strings of organisations; beyond it, sharing starts again. */
+/** Maximum number of shared strings of organizations; beyond it, sharing starts again. */
 const maxShared = 1_000;
 
 /**
@@ -204,7 +204,7 @@ export class Cache implements Follower {
     return this.#entries.has(plan);
   }
 
-  /** Returns the string that all plans of the organisation share. */
+  /** Returns the string that all plans of the organization share. */
   #share(org: string): string {
     const shared = this.#orgs.get(org);
     if (shared !== undefined) return shared;

@@ -48,7 +48,7 @@ export function readThroughCache(
   return { body: entry.body, revision: `${entry.revision}`, status: 'planbase; hit' };
 }
 
-/** Returns undefined for another organisation's plan, so that Redis decides the answer to the caller. */
+/** Returns undefined for another organization's plan, so that Redis decides the answer to the caller. */
 function findEntry({ cache }: Store, caller: Caller, plan: string): CacheEntry | undefined {
   const entry = cache?.get(plan);
   return entry !== undefined && mayRead(caller, entry.org) ? entry : undefined;

@@ -28,7 +28,7 @@ const maxRead: MaxRead = { changes: 128, bytes: 262_144 };
  * Serves the changes that a caller may see, in order, from any position that the stream still has. The tail keeps the
  * newest changes in memory; older ones are read from Redis.
  *
- * A position is valid only if it is 0 or the revision of a change, of any organisation. Each change names the one
+ * A position is valid only if it is 0 or the revision of a change, of any organization. Each change names the one
  * before. So the changes after a valid position have no gaps and no duplicates, whichever process returned the
  * position, and positions that a rewound Redis has lost are detected.
  *

@@ -70,7 +70,7 @@ test('moves a reader without visible changes to the newest position', () => {
   }
 });
 
-test('returns all changes of an organisation, and no others', () => {
+test('returns all changes of an organization, and no others', () => {
   const orgs = ['a', 'b', 'c'];
   const write = fc.record({ org: fc.constantFrom(...orgs), length: fc.integer({ min: 0, max: 400 }) });
   const max = fc.record({

@@ -12,7 +12,7 @@ export interface Following {
 }
 
 /**
- * The newest changes without a gap, bounded by bytes. Changes of each organisation are also in a separate queue, so
+ * The newest changes without a gap, bounded by bytes. Changes of each organization are also in a separate queue, so
  * that finding them does not depend on the number of other changes.
  */
 export class NewestChanges {

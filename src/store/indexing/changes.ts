@@ -15,7 +15,7 @@ export interface Change {
   readonly trace: string;
   /** Whether a client waits until it is searchable. */
   readonly waits: boolean;
-  /** The organisation of the plan; empty for the repair of an unknown plan. */
+  /** The organization of the plan; empty for the repair of an unknown plan. */
   readonly org: string;
   /** Bytes of the plan's body. */
   readonly size: number;

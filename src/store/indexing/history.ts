@@ -32,7 +32,7 @@ export interface Claimed {
   readonly unreadable: readonly UnreadableEntryError[];
 }
 
-/** Claims revisions that the history lacks: the oldest of each organisation in turn. */
+/** Claims revisions that the history lacks: the oldest of each organization in turn. */
 export async function claimRevisions(
   store: Store,
   { revisions, bytes, claimMs }: ClaimBounds,
@@ -92,7 +92,7 @@ export async function readRevision(
   });
 }
 
-/** A revision that history has; without its organisation if the stream no longer has it. */
+/** A revision that history has; without its organization if the stream no longer has it. */
 interface KeptRevision {
   readonly revision: string;
   readonly org?: string;

@@ -53,7 +53,7 @@ export class Waits {
       const isDone = (oldest: number) => oldest > Number(revision);
       if (!isDone(await this.#plans.until(plan, isDone, timeoutMs, signals))) return 'pending';
       const found = await readIndexing(this.#store, caller, plan);
-      // If the plan was deleted long ago, or belongs to another organisation now, this revision was indexed before.
+      // If the plan was deleted long ago, or belongs to another organization now, this revision was indexed before.
       if (found === undefined || found.searchable >= Number(revision)) return 'searchable';
       // If it is neither, Redis has lost the revision, or is replacing the index.
       return found.state === 'failed' ? 'failed' : 'pending';
@@ -65,7 +65,7 @@ export class Waits {
   }
 
   /**
-   * Waits until a projection shows everything of the caller's organisation, or of all if the caller sees all, up to
+   * Waits until a projection shows everything of the caller's organization, or of all if the caller sees all, up to
    * `token`, the revision in the answer to a write. Does not wait for failed plans and revisions. Without a token, a
    * search waits only for what consumers have collected while nobody looked. Throws `Failure('malformed-parameter')` for
    * a token that no write has had, and `Failure('unavailable')`, also once `connection` is aborted.
@@ -91,7 +91,7 @@ export class Waits {
   }
 
   /**
-   * Waits for a moment until the history has what the caller's organisation has written so far. Its consumers hurry while
+   * Waits for a moment until the history has what the caller's organization has written so far. Its consumers hurry while
    * somebody waits. Throws `Failure('unavailable')`.
    */
   async untilStored({ all, org }: Caller, connection: AbortSignal): Promise<void> {
