@@ -71,7 +71,7 @@ const tokens: readonly (readonly [issuer: string, bearer: string, claims: Member
   ],
   [
     'Keycloak',
-    'a person, with the id of the organisation',
+    'a person, with the id of the organization',
     { aud: 'planbase', organization: { acme: { id: '42c3' } }, scope: 'plans:read' },
     { org: 'acme' },
   ],

@@ -97,7 +97,7 @@ describe('unfinished bodies', () => {
   test.each([
     ['announced', announced, nearlyAll],
     ['chunked', chunked, chunk(nearlyAll.length)],
-  ])('of one organisation are limited without affecting others: %s', async (_how, framing, part) => {
+  ])('of one organization are limited without affecting others: %s', async (_how, framing, part) => {
     const { port, post, bodies } = serve(10_000);
     const connections = Array.from({ length: 4 }, () => open(port, 'a', framing, part));
     await until('four bodies are in flight', 20_000, async () => bodies.total === 4 * nearlyAll.length);

@@ -55,7 +55,7 @@ test.each([
     'POST /v1/imports HTTP/1.1\r\nContent-Type: application/x-ndjson\r\nContent-Length: 100000',
     `${planLine('limits')}\n`,
   ],
-])('%s are limited per organisation, until their clients disconnect', async (what, head, part) => {
+])('%s are limited per organization, until their clients disconnect', async (what, head, part) => {
   const request = async (bearer: string) => {
     const connection = begin(api.url, head, bearer, part);
     await until('the response begins', 30_000, async () => connection.statuses.length > 0);

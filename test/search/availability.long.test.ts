@@ -54,7 +54,7 @@ test('limits the searches that wait for a frozen Elasticsearch, until their clie
   };
   const clients = ['example.com', 'example.com', 'other.example'].map(searchConstantly);
   await untilOpen(3);
-  await until('a third search of an organisation is rejected', 30_000, async () => {
+  await until('a third search of an organization is rejected', 30_000, async () => {
     const rejected = await search();
     return rejected.status === 429 && Number(rejected.headers.get('retry-after')) > 0;
   });

@@ -65,9 +65,9 @@ beforeAll(async () => {
 
 describe('with 64 MB of other organizations', () => {
   test.each([
-    ['a token without an organisation', nobody, []],
-    ['another organisation', quiet, []],
-    ['an organisation with plans', own, ['{"own":10}', '{"own":30}', '{"own":50}']],
+    ['a token without an organization', nobody, []],
+    ['another organization', quiet, []],
+    ['an organization with plans', own, ['{"own":10}', '{"own":30}', '{"own":50}']],
   ])('%s reads only its own data from Redis', async (_, caller, bodies) => {
     const sent = await sentBy(async () => {
       const pages = await readAll(caller);

@@ -6,7 +6,7 @@ import type { Plan } from '../../src/plan/types.ts';
 import { shorten } from '../journal/history.ts';
 import { toRoute, type Write } from '../journal/write.ts';
 import { answersWithinMs, connectBalanced, isUnanswered, untilAnswered } from './connect.ts';
-import { bytesPerS, type Organisation } from './organisations.ts';
+import { bytesPerS, type Organization } from './organizations.ts';
 import { listFixedServices } from './plans.ts';
 import { makeRandom, type Random } from './random.ts';
 import { isFoundWhole } from './searchable.ts';
@@ -27,7 +27,7 @@ import { type ClientData, type Known, nextSteps, type Step } from './workload.ts
 interface ClientDeps {
   readonly number: number;
   readonly seed: number;
-  readonly organisation: Organisation;
+  readonly organization: Organization;
   /** The API processes, as the client reaches them. */
   readonly apis: readonly Api[];
   /** Called for every 2xx. */
@@ -76,13 +76,13 @@ export class Client {
     const name = `chaos-${deps.number}`;
     let labels = 0;
     const fixedServices = new Map(
-      deps.organisation.sizes.map((size, i) => {
+      deps.organization.sizes.map((size, i) => {
         const id = `${name}-plan-${i}`;
         return [id, listFixedServices(id, size)];
       }),
     );
     this.#data = {
-      org: deps.organisation.org,
+      org: deps.organization.org,
       plans: new Map([...fixedServices.keys()].map((id) => [id, undefined])),
       listFixedServices: (id) => fixedServices.get(id) ?? [],
       services: Array.from({ length: movableServices }, (_, i) => `${name}-service-${i}`),

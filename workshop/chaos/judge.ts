@@ -6,13 +6,13 @@ import { comparePlans, listDifferences, type Version, type Versions } from '../j
 import { runAudit } from './audit.ts';
 import type { Client } from './client.ts';
 import { wasLost, withoutLost } from './loss.ts';
-import type { Organisation } from './organisations.ts';
+import type { Organization } from './organizations.ts';
 
 const pollMs = 500;
 
 /** An organization with its clients and its replica. */
 export interface Group {
-  readonly organisation: Organisation;
+  readonly organization: Organization;
   /** Reaches the API without the proxies that faults can disturb. */
   readonly api: Api;
   readonly clients: readonly Client[];
@@ -42,7 +42,7 @@ export async function judge(endpoints: Endpoints, admin: Api, groups: readonly G
   const unexplained: string[] = [];
   const replicas: string[] = [];
   let unansweredButDone = 0;
-  for (const { organisation, api, clients, readReplica } of groups) {
+  for (const { organization, api, clients, readReplica } of groups) {
     const last = new Map<string, Version | undefined>();
     for (const { plans, journal } of clients) {
       const writes = Map.groupBy(withoutLost(journal, born), ({ plan }) => plan);
@@ -54,7 +54,7 @@ export async function judge(endpoints: Endpoints, admin: Api, groups: readonly G
         last.set(plan, compared.last);
       }
     }
-    const { stored, store, search, others } = await comparePlans(api, organisation.org, last, 0);
+    const { stored, store, search, others } = await comparePlans(api, organization.org, last, 0);
     lost.push(...store);
     documents.push(...search);
     unexplained.push(...others.map((plan) => `${plan} was written by no client`));

@@ -1,6 +1,6 @@
 import type { Plan } from '../../src/plan/types.ts';
 import type { components } from '../../src/routes/generated/types.ts';
-import type { PlanSize } from './organisations.ts';
+import type { PlanSize } from './organizations.ts';
 
 type Service = components['schemas']['PlanService'];
 

@@ -2,7 +2,7 @@ import { table } from '../../src/lib/terminal/print.ts';
 import { everyMs } from './client.ts';
 import { describe } from './faults.ts';
 import type { Findings } from './judge.ts';
-import { type OrganisationReport, type Report, searchableWithinMs } from './run.ts';
+import { type OrganizationReport, type Report, searchableWithinMs } from './run.ts';
 import type { PlannedFault } from './schedule.ts';
 
 /** Maximum time from first sending a write to its answer: far longer than any fault. */
@@ -20,17 +20,17 @@ export function scheduleTable(schedule: readonly PlannedFault[]): string {
 }
 
 /** Returns the findings of all checks. A clean run has none. */
-function listFindings({ findings, organisations, idleAfterMs }: Report): Findings {
+function listFindings({ findings, organizations, idleAfterMs }: Report): Findings {
   return new Map([
     ...findings,
-    ['organizations that waited too long', organisations.flatMap(listExcessiveWaits)],
+    ['organizations that waited too long', organizations.flatMap(listExcessiveWaits)],
     ['pending for ever', idleAfterMs === undefined ? 1 : 0],
   ]);
 }
 
-function listExcessiveWaits(organisation: OrganisationReport): string[] {
-  const { org, searchableAfterMs } = organisation;
-  const maxWaitMs = findMaxWait(organisation);
+function listExcessiveWaits(organization: OrganizationReport): string[] {
+  const { org, searchableAfterMs } = organization;
+  const maxWaitMs = findMaxWait(organization);
   const late = `not everything was searchable ${formatDuration(searchableWithinMs)} after the last fault`;
   return [
     ...(maxWaitMs > answeredWithinMs
@@ -40,7 +40,7 @@ function listExcessiveWaits(organisation: OrganisationReport): string[] {
   ];
 }
 
-const findMaxWait = ({ clients }: OrganisationReport) =>
+const findMaxWait = ({ clients }: OrganizationReport) =>
   Math.max(...clients.map(({ maxWaitMs }) => maxWaitMs));
 const toCount = (found: readonly string[] | number) => (typeof found === 'number' ? found : found.length);
 
@@ -52,8 +52,8 @@ export function isClean(report: Report): boolean {
 }
 
 export function reportText(report: Report): string {
-  const { faults, outages, unanswered, idleAfterMs, organisations } = report;
-  const clients = organisations.flatMap((organisation) => organisation.clients);
+  const { faults, outages, unanswered, idleAfterMs, organizations } = report;
+  const clients = organizations.flatMap((organization) => organization.clients);
   const kinds = Map.groupBy(faults, ({ kind }) => kind);
   const findings = [...listFindings(report)];
   const missing = [...unanswered].map(([reason, times]) => `${times} × ${reason}`).join(', ');
@@ -82,13 +82,13 @@ export function reportText(report: Report): string {
         'longest wait for an answer',
         'from the last fault to searchable',
       ],
-      ...organisations.map((organisation) => [
-        organisation.org,
-        organisation.clients.length,
-        sum(organisation.clients, ({ acknowledged }) => acknowledged.length),
-        `${(Math.max(...organisation.clients.map(({ largestBytes }) => largestBytes)) / 1_024).toFixed(0)} KiB`,
-        formatDuration(findMaxWait(organisation)),
-        formatOrLate(organisation.searchableAfterMs),
+      ...organizations.map((organization) => [
+        organization.org,
+        organization.clients.length,
+        sum(organization.clients, ({ acknowledged }) => acknowledged.length),
+        `${(Math.max(...organization.clients.map(({ largestBytes }) => largestBytes)) / 1_024).toFixed(0)} KiB`,
+        formatDuration(findMaxWait(organization)),
+        formatOrLate(organization.searchableAfterMs),
       ]),
     ]),
     table([

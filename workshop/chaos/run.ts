@@ -12,7 +12,7 @@ import { Client } from './client.ts';
 import { type InjectedFault, injectFaults } from './inject-faults.ts';
 import { type Group, judge, type Verdict } from './judge.ts';
 import type { Network } from './network.ts';
-import { organisations } from './organisations.ts';
+import { organizations } from './organizations.ts';
 import { findOutages, type Outage } from './outages.ts';
 import { keepReplica } from './replica.ts';
 import type { PlannedFault } from './schedule.ts';
@@ -42,11 +42,11 @@ export interface Report extends Verdict {
   readonly unanswered: ReadonlyMap<string, number>;
   /** From the last fault or write until nothing was pending; undefined if that took too long. */
   readonly idleAfterMs: number | undefined;
-  readonly organisations: readonly OrganisationReport[];
+  readonly organizations: readonly OrganizationReport[];
 }
 
 /** The results of one organization. */
-export interface OrganisationReport {
+export interface OrganizationReport {
   readonly org: string;
   readonly clients: readonly Client[];
   /** From the last fault or write until everything was searchable; undefined if that took too long. */
@@ -68,19 +68,19 @@ export async function runChaos(deps: RunDeps): Promise<Report> {
   const unanswered = new Map<string, number>();
   const groups: Group[] = [];
   let number = 0;
-  for (const organisation of organisations) {
-    const api = await toApi({ org: organisation.org, subject: organisation.org });
+  for (const organization of organizations) {
+    const api = await toApi({ org: organization.org, subject: organization.org });
     const newClient = () =>
       new Client({
         number: number++,
         seed,
-        organisation,
+        organization,
         apis: network.apiUrls.map((url) => ({ url, token: api.token })),
         onAcknowledged: () => acknowledgedMs.push(nowMs()),
         onUnanswered: (reason) => unanswered.set(reason, (unanswered.get(reason) ?? 0) + 1),
       });
-    const clients = Array.from({ length: organisation.clients }, newClient);
-    groups.push({ organisation, api, clients, readReplica: keepReplica(api) });
+    const clients = Array.from({ length: organization.clients }, newClient);
+    groups.push({ organization, api, clients, readReplica: keepReplica(api) });
   }
 
   const store = openStore(toRedisAddress(endpoints), createLogger('bank', 'silent'));
@@ -100,11 +100,11 @@ export async function runChaos(deps: RunDeps): Promise<Report> {
   const onFault = (text: string) => print(`${(nowMs() / 1_000).toFixed(1).padStart(7)} s  ${text}`);
   const faults = await injectFaults({ ...deps, nowMs, onFault }, schedule);
   const overMs = Math.max(lengthMs, ...faults.map(({ untilMs }) => untilMs));
-  const reports = groups.map(async ({ organisation, api, clients }, i): Promise<OrganisationReport> => {
+  const reports = groups.map(async ({ organization, api, clients }, i): Promise<OrganizationReport> => {
     const fromMs = Math.max(overMs, (await written[i]) ?? 0);
     const plans = clients.flatMap((client) => client.plans);
     const isSearchable = await untilSearchable(api, plans, searchableWithinMs);
-    return { org: organisation.org, clients, searchableAfterMs: isSearchable ? nowMs() - fromMs : undefined };
+    return { org: organization.org, clients, searchableAfterMs: isSearchable ? nowMs() - fromMs : undefined };
   });
   await Promise.all([...written, banking]);
 
@@ -121,7 +121,7 @@ export async function runChaos(deps: RunDeps): Promise<Report> {
     faults,
     unanswered,
     idleAfterMs,
-    organisations: reported,
+    organizations: reported,
     outages: findOutages(acknowledgedMs, faults),
   };
 }

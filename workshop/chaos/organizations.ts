@@ -7,7 +7,7 @@ export interface PlanSize {
 }
 
 /** An organization and the workload of its clients. */
-export interface Organisation {
+export interface Organization {
   readonly org: string;
   readonly clients: number;
   /** Sizes of each client's plans. */
@@ -21,7 +21,7 @@ const some = (count: number, services: number, words: number): PlanSize[] =>
   Array.from({ length: count }, () => ({ services, words }));
 
 /** One with small plans only, one with a few larger ones, and one with plans of up to 1 MB. */
-export const organisations: readonly Organisation[] = [
+export const organizations: readonly Organization[] = [
   { org: 'small.example', clients: 3, sizes: some(8, 1, 0) },
   { org: 'mixed.example', clients: 3, sizes: [...some(6, 1, 0), ...some(1, 12, 30), ...some(1, 60, 55)] },
   { org: 'large.example', clients: 2, sizes: [...some(4, 1, 0), ...some(2, 120, 65), ...some(2, 245, 110)] },

@@ -92,7 +92,7 @@ describe("another organization's objectIds", () => {
 test.each([
   ['PUT', 'invalid-body'],
   ['PATCH', 'invalid-result'],
-])('%s moves no plan to another organisation, even for an administrator', async (method, code) => {
+])('%s moves no plan to another organization, even for an administrator', async (method, code) => {
   const plan = planNumber(unique());
   expect((await call('POST', '/v1/plans', { body: plan })).status).toBe(201);
   const body = JSON.stringify(plan).replaceAll('example.com', 'other.example');
