@@ -49,7 +49,7 @@ export async function runSuite(chosen: Chosen, surroundings: SuiteSurroundings):
   const command = [...endsWithParent, program === 'bun' ? process.execPath : program];
   const child = Bun.spawn([...command, ...args], {
     cwd: root,
-    env: { ...env },
+    env: { ...env, PLANBASE_TEST_SUITE: suite.name },
     stdio: ['ignore', output, output],
     detached: true,
   });
