@@ -194,12 +194,16 @@ test('after ten minutes, a county answers while it is compared with the index, a
   hasIndex = false;
   using clock = minutesLater(11);
   await until('a load has failed', 5_000, async () => find() === first && failures > 0);
-  expect([find() === first, comparisons]).toEqual([true, 1]);
+  expect({ isSameEntry: find() === first, comparisons }).toEqual({ isSameEntry: true, comparisons: 1 });
 
   hasIndex = true;
   clock.mockReturnValue(performance.now() + 60_000);
   await until('it is loaded again', 5_000, async () => find() !== first);
-  expect([find().list()[0].plan === card, comparisons, holding.bytes]).toEqual([true, 2, bytes]);
+  expect({ isSameCard: find().list()[0].plan === card, comparisons, bytes: holding.bytes }).toEqual({
+    isSameCard: true,
+    comparisons: 2,
+    bytes,
+  });
   while (holding.evict());
   expect(holding.bytes).toBe(0);
 });

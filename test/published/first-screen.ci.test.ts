@@ -68,7 +68,7 @@ test('the list follows the first screen, and nothing moves', async () => {
   await expectNoJump();
 });
 
-test('so does the list of a changed household, and screen readers then have all of it', async () => {
+test('after a household changes, the list follows the first screen, and screen readers get all of it', async () => {
   const [listBefore, picksBefore] = [await rows.allTextContents(), await page.textContent('.picks')];
   await page.evaluate(`document.querySelector('button.who').click()`);
   await page.evaluate(`{

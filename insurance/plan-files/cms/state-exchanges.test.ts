@@ -70,7 +70,7 @@ test('missing prices are a fault in a federal file', async () => {
   expect(faults[0].cell).toMatchObject({ row: 1, column: 'CopayInnTier1 or CoinsInnTier1' });
 });
 
-test('so is one missing price column, even if there is no earlier market to compare with', async () => {
+test('one missing price column is a fault, even if there is no earlier market to compare with', async () => {
   const benefits =
     'PlanId,BenefitName,IsCovered,Copay1,CoinsInnTier1,CoinsOutofNet\n11111NJ0010001-01,Acupuncture,Covered,$5,20%,50%';
   const { faults } = await read({ state: 'NJ', counties: ['34029'] }, { 'Benefits.csv': benefits });

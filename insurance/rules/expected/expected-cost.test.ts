@@ -120,7 +120,7 @@ test('an unstated price is assumed with a note, never taken as $0', () => {
   expect(named.notes).toContainEqual(expect.objectContaining({ values: { services: 'ambulance' } }));
 });
 
-test('so is that of a service that the plan excludes, unless it is named', () => {
+test('an excluded service that the request does not name is estimated like one without a stated price', () => {
   const [excluded, unstated] = [[{ code: 'hospital-stay', covered: false }], []].map(
     (benefits) => estimate([40], { benefits }).expectedCareCost,
   );
@@ -162,7 +162,7 @@ test.each([
   ]);
 });
 
-test('neither has a dental plan', () => {
+test('a dental plan has no estimate, and says so', () => {
   const plan = makePlan('teeth', 20, { ...design, attributes: { dentalOnly: 'Yes' } });
   expect(codesOf(quoteAll([plan], [40], { coverage: 'dental' }).items[0])).toEqual(['no-expected-cost']);
 });

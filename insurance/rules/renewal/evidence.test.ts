@@ -63,7 +63,8 @@ test('the same income under a higher limit for Medicaid is a changed fact', () =
 
 test('last year is priced with the credit that the variant shows, even if the facts have changed since', () => {
   const { previous, credit } = ask('06', [41], { ...low, previousIncome: 20_000 }).renewal;
-  expect([previous.credit > 0, credit]).toEqual([true, 0]);
+  expect(previous.credit).toBeGreaterThan(0);
+  expect(credit).toBe(0);
 });
 
 test.each([

@@ -63,7 +63,7 @@ test.each([
   expect(await check([plan(), record])).toStartWith(unknown);
 });
 
-test('so is a new property of the manifest, and a new kind of file', async () => {
+test('a new property of the manifest and a new kind of file are reported as unknown', async () => {
   expect(await check([], { cipher: 'x' })).toBe('the property cipher of the manifest');
   expect(await check([], { file: 'quotes-1.jsonl.gz' })).toBe('the file quotes-1.jsonl.gz');
 });
