@@ -4,15 +4,20 @@ import { describeDenial, explainDenial } from './access-errors.ts';
 import type { Search } from './client.ts';
 import { missingIndex } from './index-not-found.ts';
 
-/** Returns why a node refuses to search the plans until an operator acts; undefined if it doesn't. Rejects in an outage. */
+/**
+ * Tries a search, to find mistakes that only an operator can correct, such as a wrong address, certificate, or
+ * password. Returns a description of the mistake, or undefined if there is none. Any other error, such as an outage, is
+ * thrown.
+ */
 export async function findNodeRefusal(search: Search): Promise<string | undefined> {
   const index = search.names.plans;
   try {
-    // With `ignore_unavailable`, Elasticsearch would also ignore an index that the credentials may not read.
+    // A missing index is handled below, and not with `ignore_unavailable`, because that option would also hide that the
+    // credentials may not read the index.
     await search.count({ index, query: { match_none: {} } }, { maxRetries: 0 });
     return undefined;
   } catch (error) {
-    // A new store has no index yet.
+    // It is no mistake if the plans' own index is missing, because a new store has not created it yet.
     const { type, index: missing } = (error instanceof errors.ResponseError && error.body?.error) || {};
     if (type === missingIndex && missing === index) return undefined;
     const refusal = describeRefusal(error);
@@ -26,9 +31,11 @@ function describeRefusal(error: unknown): string | undefined {
   if (!(error instanceof errors.ResponseError))
     return describeRefusedTls(error, 'Elasticsearch', 'ELASTICSEARCH_URLS');
   const { statusCode = 0, body } = error;
-  // Elasticsearch's own words would name the user.
+  // Elasticsearch's own message contains the user name, so describe the denial without it.
   if (explainDenial(error) !== undefined) return `${describeDenial(statusCode, undefined)}.`;
-  // A path in the URL is taken for an index. Other types, such as a closed index, are no fault of the settings.
+  // If `ELASTICSEARCH_URLS` has a path, Elasticsearch reads it as the name of an index, and answers that the index is
+  // missing. An answer without an error type, such as a proxy's, also points to a wrong address. Any other type of
+  // error, such as a closed index, is not caused by the settings.
   const { type = missingIndex } = body?.error ?? {};
   if (type !== missingIndex || !isRefusingStatus(statusCode)) return undefined;
   return `Elasticsearch's address answered a search with ${statusCode}. Check ELASTICSEARCH_URLS.`;

@@ -28,7 +28,7 @@ export interface DocumentSearch {
   readonly timeoutMs: number;
   /** Maximum number of documents that a shard reads. */
   readonly terminateAfter: number;
-  /** See `Searcher`. */
+  /** The organization or user in whose turn the search runs if it is costly. See `Searcher`. */
   readonly owner?: string | undefined;
 }
 
@@ -77,8 +77,9 @@ export class PointInTimeGoneError extends Error {
 }
 
 /**
- * If the client takes turns among nodes, which spreads the load, a node that has a copy of the shard searches it, and
- * saves the trip to another. Elasticsearch allows no preference with a point in time.
+ * With several nodes, the client already spreads the load by taking turns among them. `_local` then has the node that
+ * was asked search its own copy of a shard, if it has one, which saves a trip to another node. Elasticsearch allows no
+ * preference with a point in time.
  */
 const toPreference = ({ connectionPool }: Search) => connectionPool.size > 1 && { preference: '_local' };
 
@@ -120,7 +121,7 @@ export async function searchDocuments(
         ...(page !== undefined && {
           pit: { id: page.pointInTime, keep_alive: `${Math.max(page.expiresAtMs - Date.now(), 1)}ms` },
         }),
-        // Sort values, as the index returned them.
+        // These are the last hit's sort values. They go back to Elasticsearch unchanged, whatever their real types are.
         ...(page?.after !== undefined && { search_after: [...page.after] as string[] }),
         query,
         ...(request.from !== undefined && { from: request.from }),
@@ -139,7 +140,7 @@ export async function searchDocuments(
       page === undefined ? search.hasTokens : () => page.hasTokens === true,
     ),
   );
-  // The documented shape. The client's types lack inner hits and aggregations.
+  // `RawAnswer` is the shape that Elasticsearch documents. The client's types lack inner hits and aggregations.
   const raw = answer as unknown as RawAnswer;
   if (page !== undefined && raw._shards.failures?.some(({ reason }) => reason?.type === missingContext))
     throw new PointInTimeGoneError();

@@ -5,7 +5,7 @@ interface Tags {
   readonly post_tags?: readonly string[];
 }
 
-/** As a client sends them, or as Elasticsearch gets them. */
+/** The options that determine a hit's size. This type fits both a client's request and the compiled search. */
 interface HitOptions {
   readonly sort?: Sort | undefined;
   readonly highlight?: Tags;
@@ -38,7 +38,9 @@ function listNameFields(sort: Sort): string[] {
   return fields.filter((field) => field.endsWith('.keyword'));
 }
 
-/** In Chinese, each character is a word, and gets its own pair of tags. */
+/**
+ * Returns the maximum size of a highlighted name. At worst, as in Chinese, each character gets its own pair of tags.
+ */
 function measureHighlight({ pre_tags = ['<em>'], post_tags = ['</em>'] }: Tags): number {
   const tagBytes = Buffer.byteLength(JSON.stringify([...pre_tags, ...post_tags].join('')));
   return nameBytes + nameCharacters * tagBytes;

@@ -2,12 +2,18 @@ import type { Query } from '../client.ts';
 import { measureFuzzy, measureLiteral, measureRange, measureWildcard } from './automata.ts';
 import { countTerms } from './phrases.ts';
 
-/** A term's buffers for its documents and positions. */
+/** The memory of the buffers through which Lucene reads one term's documents and positions. */
 const termBytes = 12_000;
 const clauseBytes = 300;
-/** A join notes which parents match, or their scores. These suit three years of the nation's plans. */
+/**
+ * The memory in which a join records the matching parents, or their scores. It grows with the index, and these sizes
+ * suit one with three years of the nation's plans.
+ */
 const joinBytes = { plain: 30_000, scored: 600_000 };
-/** Other work, in bytes that take as long to compile. A scan reads the whole dictionary. */
+/**
+ * Work that takes time rather than memory is counted as the size of a query that takes as long to compile. A `scan`
+ * reads all of a field's terms, as a pattern that begins with a wildcard must.
+ */
 const workBytes = { term: 1_000, join: 30_000, scan: 50_000 };
 
 /** The options of an innermost clause. */
@@ -21,13 +27,13 @@ interface Leaf {
 
 /** Adds up what the queries of one search take on a shard, in bytes. */
 export class QueryCost {
-  /** The compiled queries, which the query cache would keep. */
+  /** The size of the compiled queries, which would stay in memory if the query cache kept them. */
   kept = 0;
-  /** Their copies for inner hits, and what they need while they run. */
+  /** The memory in use while the search runs: the compiled queries, their copies for inner hits, and their buffers. */
   held = 0;
-  /** What is built once for the search. */
+  /** The work that is done once for the search. Like `rebuilt`, it estimates time rather than memory. */
   built = 0;
-  /** What is built again for each segment of the index, inner hit, and highlight. */
+  /** The work that is repeated for each segment of the index, each search for inner hits, and highlighting. */
   rebuilt = 0;
 
   /**
@@ -62,7 +68,8 @@ export class QueryCost {
       prefix ?? term ?? query.match_bool_prefix,
     )) {
       keep(term === undefined || case_insensitive ? measureLiteral(text, case_insensitive) : 4 * text.length);
-      // Lucene minimizes such an automaton, with several objects for each pair of a state and a character.
+      // To ignore case, Lucene builds an automaton and minimizes it. That takes several objects for each pair of a
+      // state and a character.
       if (case_insensitive) build(200 * text.length * new Set(text).size);
     }
     // A range of tokens, unlike one of numbers, is compiled to an automaton.
@@ -109,7 +116,7 @@ export function listInner(query: Query): Query[] {
   return inner.flat().filter((clause) => clause !== undefined);
 }
 
-/** Returns the text and the options for each field of a clause. The text may stand alone. */
+/** Returns the text and options of each field in a clause, from `{ field: text }` or `{ field: { value, … } }`. */
 function readLeaves(clause: object = {}): [text: string, options: Leaf][] {
   return Object.values(clause).map((given) => {
     const options: Leaf = typeof given === 'object' ? given : { value: given };

@@ -8,9 +8,12 @@ import { measureHit, measureSort } from './hit-size.ts';
 import { listInner, QueryCost } from './query-cost.ts';
 
 export interface SearchCost {
-  /** The most that it holds at one time. */
+  /** The most memory that the search can hold at one time. A costly search reserves this much of the budget. */
   readonly bytes: number;
-  /** The same, with the skipped hits of only one shard. Those of several shards need more only with very long names. */
+  /**
+   * The estimate that decides whether the search is too large to run. Unlike `bytes`, it counts the hits that `from`
+   * skips on only one shard. Those of all shards together exceed that only if they are sorted by very long names.
+   */
   readonly neededBytes: number;
   /** Whether it may occupy a search thread for more than some hundredths of a second. */
   readonly isSlow: boolean;
@@ -22,7 +25,9 @@ export interface SearchCost {
 const slowBytes = 1_000_000;
 const innerSearchBytes = 1_000;
 const usualSegments = 4;
-/** Multiplied by `indices.queries.cache.count`, this must fit the heap. */
+/**
+ * The largest query that may be cached. The cache holds `indices.queries.cache.count` of them, and must fit the heap.
+ */
 const cacheableBytes = 200_000;
 
 /** A bucket's or a metric's result, on the shard and again on the node that was asked. */
@@ -42,18 +47,19 @@ export function measureSearch(request: estypes.SearchRequest, indexShards: numbe
   const queries = new QueryCost();
   queries.add(query);
   const aggregationBytes = measureAggregations(aggs, 1, queries);
-  const onShard = queries.held + aggregationBytes;
+  const bytesPerShard = queries.held + aggregationBytes;
   const inner = measureInnerHits(query, size);
-  const skipped = hitCopies * from * measureSort(request.sort);
-  const neededBytes = shards * onShard + hitCopies * (size * measureHit(request) + inner.bytes) + skipped;
+  const skippedHitBytes = hitCopies * from * measureSort(request.sort);
+  const neededBytes =
+    shards * bytesPerShard + hitCopies * (size * measureHit(request) + inner.bytes) + skippedHitBytes;
   const rebuilds = usualSegments + inner.searches + (highlight === undefined ? 0 : 1);
-  // Results are much faster to build than automata.
+  // A byte of aggregation results is much faster to build than a byte of a compiled query, so it counts as a tenth.
   const work =
     shards * (queries.built + aggregationBytes / 10) +
     queries.rebuilt * rebuilds +
     inner.searches * innerSearchBytes;
   return {
-    bytes: neededBytes + (shards - 1) * skipped,
+    bytes: neededBytes + (shards - 1) * skippedHitBytes,
     neededBytes,
     isSlow: work > slowBytes,
     isCacheable: queries.kept <= cacheableBytes,
@@ -79,13 +85,21 @@ function measureInnerHits(query: Query, hits: number): { bytes: number; searches
 export const countShardBuckets = ({ size = 10, shard_size }: estypes.AggregationsTermsAggregation): number =>
   shard_size ?? Math.floor(1.5 * size + 10);
 
-/** Adds their filters to `queries`. @param within the number of buckets that contain them on a shard */
-function measureAggregations(all: Record<string, Aggregation>, within: number, queries: QueryCost): number {
+/**
+ * Returns the memory that the results of aggregations take on one shard, and adds their filters' cost to `queries`.
+ *
+ * @param parentBuckets the number of enclosing buckets, in each of which the aggregations are calculated
+ */
+function measureAggregations(
+  all: Record<string, Aggregation>,
+  parentBuckets: number,
+  queries: QueryCost,
+): number {
   let bytes = 0;
   for (const aggregation of Object.values(all)) {
     const { terms, range, filter, filters, percentiles, cardinality, aggs = {} } = aggregation;
     for (const clause of [filter, ...Object.values(filters?.filters ?? {})]) if (clause) queries.add(clause);
-    const buckets = within * (terms ? countShardBuckets(terms) : (range?.ranges?.length ?? 1));
+    const buckets = parentBuckets * (terms ? countShardBuckets(terms) : (range?.ranges?.length ?? 1));
     bytes += buckets * (percentiles || cardinality ? sampleBytes : resultBytes);
     bytes += measureAggregations(aggs, buckets, queries);
   }

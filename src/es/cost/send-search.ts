@@ -6,14 +6,23 @@ import { measureSearch } from './search-cost.ts';
 import { measureByTrial, toTrial } from './trial-search.ts';
 import { untilEnded } from './until-ended.ts';
 
-/** A node's few search threads limit how many smaller searches hold memory at once. */
+/**
+ * A fast search of up to this size does not wait for a turn. A node has only a few search threads, which already limits
+ * how many such searches hold memory at once.
+ */
 const smallBytes = 8_000_000;
-/** A slow search takes at least this share, so that the smallest node keeps one of its four search threads free. */
+/**
+ * A slow search reserves at least this much of the budget, even if it needs less memory. That limits how many run at
+ * once, so that the smallest node keeps one of its four search threads free.
+ */
 const slowShareBytes = 48 * 2 ** 20;
 
 /** Who waits for a search. */
 export interface Searcher {
-  /** Costly searches take turns by this key of `ownerOf`. Without it, no client has a say in the cost. */
+  /**
+   * The organization or user, from `ownerOf`. Owners take turns with their costly searches. A search without an owner
+   * skips the budget, so omit it only if no client can influence what the search costs.
+   */
   readonly owner?: string | undefined;
   /** Cancels the search in Elasticsearch. */
   readonly signal: AbortSignal;
@@ -35,10 +44,11 @@ export async function sendSearch<Source>(
   const { bytes, neededBytes, isSlow, isCacheable } = measureSearch(request, search.shards);
   const needsTrial = neededBytes > budget.maxBytes;
   if (needsTrial) requireFit(measureSearch(toTrial(request), search.shards).neededBytes, budget.maxBytes);
-  // Profiling is the only way to keep one search out of the query cache (elastic/elasticsearch#48195).
-  const caching = isCacheable ? {} : { profile: true };
+  // Large queries could fill the heap from within the query cache. Nobody reads the profile, but asking for one is the
+  // only way to keep a single search out of that cache (elastic/elasticsearch#48195).
+  const queryCacheOptions = isCacheable ? {} : { profile: true };
   const send = async (sent: estypes.SearchRequest, options: { signal?: AbortSignal; opaqueId?: string }) => {
-    const answer = await search.search<Source>({ ...sent, ...caching }, options);
+    const answer = await search.search<Source>({ ...sent, ...queryCacheOptions }, options);
     search.shards = Math.max(answer._shards.total, 1);
     return answer;
   };
@@ -49,15 +59,18 @@ export async function sendSearch<Source>(
   const release = await budget.take(owner, Math.max(bytes, isSlow ? slowShareBytes : 0), signal);
   const opaqueId = crypto.randomUUID();
   try {
-    const sendTrial = (trial: estypes.SearchRequest) => search.search({ ...trial, ...caching }, { opaqueId });
+    const sendTrial = (trial: estypes.SearchRequest) =>
+      search.search({ ...trial, ...queryCacheOptions }, { opaqueId });
     if (needsTrial) requireFit(await measureByTrial(search, request, sendTrial), budget.maxBytes);
-    // Without the signal, because a search that is canceled at once may not be listed yet.
+    // A costly search is not canceled when its client leaves. If it were canceled right after being sent, it might not
+    // be in Elasticsearch's task list yet, and `untilEnded` would release its share of the budget too early.
     const answer = await send(request, { opaqueId });
     release();
     return answer;
   } catch (error) {
     if (error instanceof errors.ResponseError || error instanceof Failure) release();
-    // A closed connection cancels the search, but Elasticsearch may take a minute to notice.
+    // Without an answer, the search may still be running: Elasticsearch can take a minute to notice a closed
+    // connection. So its share of the budget stays reserved until no node lists it anymore.
     else void untilEnded(search, opaqueId).then(release);
     throw error;
   }

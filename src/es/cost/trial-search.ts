@@ -24,7 +24,8 @@ const valueBytes = 64;
 
 /** Returns the search that counts what `request` would keep in memory on one shard. */
 export function toTrial(request: estypes.SearchRequest): estypes.SearchRequest {
-  // Elasticsearch cannot search one shard of a point in time. Only first pages have aggregations, and theirs is new.
+  // Elasticsearch cannot search a single shard of a point in time, so the trial reads the live index. That has nearly
+  // the same plans, because only a first page has aggregations, and its point in time was just opened.
   const { from = 0, aggs = {}, pit: _, ...rest } = request;
   return { ...rest, aggs: toCounts(aggs), track_total_hits: from };
 }

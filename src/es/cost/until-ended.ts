@@ -15,7 +15,7 @@ export async function untilEnded(search: Search, opaqueId: string): Promise<void
   }
 }
 
-/** Returns undefined if a node did not say. */
+/** Returns whether any node is running the search; undefined if none reports it, but some did not answer. */
 async function findTask(search: Search, opaqueId: string): Promise<boolean | undefined> {
   const request = { actions: 'indices:data/read/search*', timeout: '4s' };
   const { nodes = {}, node_failures = [] } = await search.tasks.list(request);

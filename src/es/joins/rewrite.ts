@@ -42,27 +42,35 @@ function rewriteQuery(query: Query): Query {
 function rewriteClause(clause: Query, org: FieldValue | undefined): Query {
   const { bool, has_child, has_parent } = clause;
   if (bool) return mapBool(bool, (inner) => rewriteClause(inner, org)) ?? clause;
-  const found = has_child ? findPlans(has_child, org) : has_parent && findChildren(has_parent, org);
-  if (found === undefined) return clause;
+  const replacement = has_child
+    ? rewriteHasChild(has_child, org)
+    : has_parent && rewriteHasParent(has_parent, org);
+  if (replacement === undefined) return clause;
   const { boost, inner_hits } = has_child ?? has_parent ?? {};
-  // In a filter, `negative` never runs, but Elasticsearch still fetches its inner hits.
-  const filter = inner_hits ? { boosting: { positive: found, negative: clause, negative_boost: 1 } } : found;
+  // Inner hits can only come from the original join, so it stays in the query as the `negative` of a `boosting`. That
+  // clause only affects scores, so Elasticsearch never runs it in a filter, but still fetches its inner hits.
+  const filter = inner_hits
+    ? { boosting: { positive: replacement, negative: clause, negative_boost: 1 } }
+    : replacement;
   return { constant_score: { filter, ...(boost !== undefined && { boost }) } };
 }
 
+/** Matches all documents of a plan in which two objects of one relation have the same code. */
 const repeatsCode: Query = { range: { repeatsCode: { gte: 0 } } };
 
-function findPlans(
+/** Returns a search for tokens that matches the same plans as the join; undefined if tokens cannot express it. */
+function rewriteHasChild(
   { inner_hits: _, ...join }: NonNullable<Query['has_child']>,
   org: FieldValue | undefined,
 ): Query | undefined {
   const translation = new Translation(org);
-  const found = translation.ofJoin(join);
-  if (found === undefined || !translation.needsUniqueCodes) return found;
-  // Only the plans in which a code repeats need the join, and it visits only their children.
+  const replacement = translation.ofJoin(join);
+  if (replacement === undefined || !translation.needsUniqueCodes) return replacement;
+  // If two objects share a code, each could meet a different condition, and the tokens would match although neither
+  // meets them all. So those plans still use the join, which is narrowed to visit only their children.
   const narrowed = { has_child: { ...join, query: { bool: { filter: [repeatsCode, join.query] } } } };
   return anyOf([
-    { bool: { filter: [found], must_not: [repeatsCode] } },
+    { bool: { filter: [replacement], must_not: [repeatsCode] } },
     { bool: { filter: [repeatsCode, narrowed] } },
   ]);
 }
@@ -71,7 +79,7 @@ function findPlans(
  * Children have their parent's ID, so a `has_parent` by ID needs no join. Unlike the join, this also finds a child whose
  * parent a damaged index has lost.
  */
-function findChildren(
+function rewriteHasParent(
   { parent_type: parent, query = {}, score, inner_hits }: NonNullable<Query['has_parent']>,
   org: FieldValue | undefined,
 ): Query | undefined {
@@ -82,7 +90,8 @@ function findChildren(
   const [only = {}, ...others] = listRequired(query).filter((clause) => !isImplied(clause));
   const { field, values = [] } = readCondition(only) ?? {};
   if (others.length > 0 || values.length === 0 || (field !== '_id' && field !== tree.id)) return undefined;
-  // The parent has its own ID in this field, too.
-  const family = { terms: { [`${joinField}#${parent}`]: [...values] } };
-  return { bool: { filter: [family], must_not: [{ term: { [joinField]: parent } }] } };
+  // Elasticsearch keeps a child's parent ID in a field such as `relation#plan`. The parent has its own ID in that
+  // field, too, so it must be excluded.
+  const parentsAndChildren = { terms: { [`${joinField}#${parent}`]: [...values] } };
+  return { bool: { filter: [parentsAndChildren], must_not: [{ term: { [joinField]: parent } }] } };
 }

@@ -20,7 +20,8 @@ export async function sendRewritten<Source>(
   try {
     return await sendSearch(search, rewritten, searcher);
   } catch (error) {
-    // Ranges of tokens take memory. That must not refuse a search that fits the budget with its joins.
+    // A range of tokens can take more memory than the join that it replaces. If the rewritten search is refused as too
+    // costly, the original may still fit the budget, so try that.
     const isTooCostly = error instanceof Failure && error.code === 'malformed-parameter';
     if (!isTooCostly) throw error;
     return sendSearch(search, request, searcher);

@@ -39,7 +39,7 @@ export class TokenCheck {
     const bounds = { timeoutMs: checkEveryMs, signal: AbortSignal.timeout(checkEveryMs) };
     try {
       const [plans, withTokens] = await countEach(this.#search, isPlan, clauses, bounds);
-      // An index without plans may be of any version.
+      // An empty index proves nothing, because a version that writes no tokens may be about to fill it.
       this.#completeEpoch = plans !== 0 && withTokens === plans ? epoch : undefined;
     } catch {
       // The last result still applies. Going back to joins would only add to the load of a struggling cluster.

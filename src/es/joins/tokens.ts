@@ -12,10 +12,12 @@ import type { FieldValue, IndexedNode } from '../../plan/document/tree.ts';
 import { properties } from '../generated/mapping.ts';
 
 export const tokensMapping = {
-  // One text is faster to index than a list of keywords. It stays in `_source`, where the audit compares it. With an
-  // exclusion in the mapping, Elasticsearch filters every document and stores it twice, which costs half as much again.
+  // The tokens are one text, which is faster to index than a list of keywords. The text stays in `_source`, where the
+  // audit compares it. If the mapping excluded it, Elasticsearch would filter every document and store it twice, which
+  // costs 50% more.
   joinTokens: { type: 'text', analyzer: 'whitespace', index_options: 'docs', norms: false },
-  // This is a flag. As a date, it lets Elasticsearch drop a clause that requires it on shards where no document has it.
+  // This field is only a flag, which is either 1 or absent. It is mapped as a date because Elasticsearch drops a date
+  // range, and any clause that requires it, on a shard where no document has the field.
   repeatsCode: { type: 'date' },
 } as const;
 
@@ -56,7 +58,11 @@ export const toToken = (subject: Subject, field: string, value: FieldValue): str
 export const toPresenceToken = ({ relation, code }: Subject): string =>
   code === undefined ? relation : toToken({ relation }, codeField, code);
 
-/** @param nodes a plan and its objects as they are indexed, so that tokens and documents leave out the same values */
+/**
+ * Returns a plan's tokens, and whether two of its objects of one relation have the same code.
+ *
+ * @param nodes a plan and its objects as they are indexed, so that tokens and documents leave out the same values
+ */
 export function listTokens(nodes: readonly IndexedNode[]): { tokens: string[]; repeatsCode: boolean } {
   const tokens = new Set<string>();
   let repeatsCode = false;
@@ -77,7 +83,8 @@ export function listTokens(nodes: readonly IndexedNode[]): { tokens: string[]; r
 function encode(value: FieldValue): string {
   if (typeof value === 'number') return toSortable(value);
   const text = String(value);
-  // The analyzer splits at spaces and after 255 characters, and colons separate the parts of a token.
+  // A long or unusual text is replaced by its hash, because the analyzer splits at spaces and after 255 characters, and
+  // because colons separate the parts of a token.
   return /^[\w-]{1,64}$/.test(text) ? text : `#${Bun.SHA256.hash(text, 'base64url')}`;
 }
 

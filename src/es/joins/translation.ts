@@ -24,6 +24,7 @@ const isOnlyChild = (relation: string) =>
   tree.children.some(({ list, node }) => !list && node.relation === relation);
 
 const hasToken = (token: string): Query => ({ term: { joinTokens: token } });
+/** Stands in for `match_none`: no plan has this token. */
 const noPlan = hasToken('-');
 
 /** Matches plans whose tokens say that they have such an object. */
@@ -45,21 +46,22 @@ export class Translation {
     const { type, query = {}, score_mode = 'none', min_children, max_children } = join;
     const isPlain = score_mode === 'none' && min_children === undefined && max_children === undefined;
     if (!isPlain || !isChildOf(parent, type)) return undefined;
-    // A plan and its objects have the same organization. Testing it twice would cost half as much again.
+    // A plan and its objects have the same organization, so a clause on `_org` can test the plan instead. It is dropped
+    // if the enclosing query already requires that organization, because testing it twice costs 50% more.
     const { ofOrg = [], others = [] } = Object.groupBy(listRequired(query), (clause) => {
       const org = readOnlyValue(clause, '_org');
       if (org === undefined) return 'others';
       return org === this.#org ? 'implied' : 'ofOrg';
     });
-    const found = this.#ofSomeObject(type, others);
-    return found && ofOrg.length > 0 ? { bool: { filter: [found, ...ofOrg] } } : found;
+    const tokenQuery = this.#ofSomeObject(type, others);
+    return tokenQuery && ofOrg.length > 0 ? { bool: { filter: [tokenQuery, ...ofOrg] } } : tokenQuery;
   }
 
   /** Matches plans in which one and the same object of this relation matches all clauses. */
   #ofSomeObject(relation: string, clauses: readonly Query[]): Query | undefined {
     const code = clauses
       .map((clause) => readOnlyValue(clause, codeField))
-      .find((value) => fits(codeField, value));
+      .find((value) => hasFieldType(codeField, value));
     const subject = { relation, ...(code !== undefined && { code }) };
     const others = clauses.filter(
       (clause) => code === undefined || readOnlyValue(clause, codeField) !== code,
@@ -79,7 +81,10 @@ export class Translation {
     return this.#ofOneObject(subject, { bool: { filter: [{ match_all: {} }, ...others] } });
   }
 
-  /** Tests each clause on its own. `match_all` becomes the test that the plan has the object. */
+  /**
+   * Translates a query on a subject of which a plan has at most one object. All the subject's tokens then come from
+   * that object, so each clause can be tested on its own. `match_all` becomes the test that the plan has the object.
+   */
   #ofOneObject(subject: Subject, query: Query): Query | undefined {
     const { bool, has_child, has_parent } = query;
     if (listRequired(query).length === 0) return hasObject(subject);
@@ -94,15 +99,18 @@ export class Translation {
   }
 }
 
-/** Elasticsearch converts a value of another type, by rules that only the join applies. */
-const fits = (field: string, value: unknown) => typeof value === copiedFields.get(field);
+/**
+ * Returns whether a value has its field's type. Elasticsearch converts other values, such as "30" for a number. Tokens
+ * would not match those, so such a search keeps its join.
+ */
+const hasFieldType = (field: string, value: unknown) => typeof value === copiedFields.get(field);
 
 /** Matches plans in which some object of the subject meets a condition. */
 function ofCondition(subject: Subject, { field, values, bounds }: Condition): Query | undefined {
   if (field === tree.id && !values && !bounds) return hasObject(subject);
   if (field === joinField && values) return values.includes(subject.relation) ? hasObject(subject) : noPlan;
   if (subject.relation === tree.relation || !copiedFields.has(field)) return undefined;
-  if (!(values ?? Object.values(bounds ?? {})).every((value) => fits(field, value))) return undefined;
+  if (!(values ?? Object.values(bounds ?? {})).every((value) => hasFieldType(field, value))) return undefined;
   // Only the tokens of numbers sort like their values.
   if (bounds) return copiedFields.get(field) === 'number' ? ofRange(subject, field, bounds) : undefined;
   if (field === codeField && subject.code !== undefined)
@@ -113,7 +121,7 @@ function ofCondition(subject: Subject, { field, values, bounds }: Condition): Qu
   return more.length === 0 ? hasToken(token) : { terms: { joinTokens: [token, ...more] } };
 }
 
-/** Both ends need a bound, because the tokens of other fields lie beyond them. */
+/** Matches a range of numbers. An open end is closed at infinity, or it would also match the tokens of other fields. */
 function ofRange(
   subject: Subject,
   field: string,

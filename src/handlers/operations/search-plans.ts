@@ -16,7 +16,11 @@ import { type Cursor, cursorLifetimeMs, openCursor, sealCursor } from '../search
 import { compileSearch, readSize } from '../search/request.ts';
 import { toAggregationResults, toHit, toTotal } from '../search/results.ts';
 
-/** `POST /v1/search` */
+/**
+ * `POST /v1/search`. Compiles the request into an Elasticsearch query, sends it with `searchDocuments`, and converts
+ * the hits to their form in the contract. A paged search reads all its pages from one point in time, which is
+ * Elasticsearch's snapshot of the index.
+ */
 export const searchPlans: Handlers<Context>['searchPlans'] = async (request, context) => {
   const { body, headers, principal, signal } = request;
   const caller = toCaller(context, principal);
@@ -29,20 +33,23 @@ export const searchPlans: Handlers<Context>['searchPlans'] = async (request, con
     });
   }
   using _slot = acquireSlot(context, 'searches', request);
-  const owner = { principal, caller, request: body };
-  const sent =
+  const cursorOwner = { principal, caller, request: body };
+  const givenCursor =
     body.cursor === undefined
       ? undefined
-      : openCursor(await readCursorKey(context.store), owner, body.cursor);
-  if (body.cursor !== undefined && sent === undefined) return problem('foreign-cursor');
-  if (sent !== undefined && sent.expiresAtMs <= Date.now()) return problem('cursor-expired');
+      : openCursor(await readCursorKey(context.store), cursorOwner, body.cursor);
+  if (body.cursor !== undefined && givenCursor === undefined) return problem('foreign-cursor');
+  if (givenCursor !== undefined && givenCursor.expiresAtMs <= Date.now()) return problem('cursor-expired');
+  // A client that sends a `Change-Token` must find the write that it came from, so wait until that is indexed.
   await context.waits.untilVisible('search', caller, decodeChangeToken(headers['change-token']), signal);
+  // While a lost index is being refilled, results could silently lack plans, so the search fails instead. A refill can
+  // also begin during the search, which is why `confirmComplete` checks again afterward.
   const confirmComplete = await context.refills.requireComplete(caller.all ? undefined : caller.org);
   const isPaged = body.paged === true && readSize(body) > 0;
-  const page = sent ?? (isPaged ? await openFirstPage(context, principal) : undefined);
+  const page = givenCursor ?? (isPaged ? await openFirstPage(context, principal) : undefined);
   try {
-    const charged = { ...search, owner: chargedTo(context, principal) };
-    const found = await searchDocuments(context.search, charged, page, signal);
+    const searchWithOwner = { ...search, owner: chargedTo(context, principal) };
+    const found = await searchDocuments(context.search, searchWithOwner, page, signal);
     await confirmComplete();
     const hits = found.hits.hits.slice(0, readSize(body));
     const after = hits.at(-1)?.sort;
@@ -51,7 +58,7 @@ export const searchPlans: Handlers<Context>['searchPlans'] = async (request, con
       const { pointInTime = page.pointInTime } = found;
       const hasMore = found.hits.hits.length > hits.length;
       if (hasMore && after !== undefined) {
-        cursor = sealCursor(await readCursorKey(context.store), owner, { ...page, pointInTime, after });
+        cursor = sealCursor(await readCursorKey(context.store), cursorOwner, { ...page, pointInTime, after });
       } else closePage(context, { ...page, pointInTime });
     }
     const { inner, omitted } = compilation;
@@ -67,12 +74,13 @@ export const searchPlans: Handlers<Context>['searchPlans'] = async (request, con
         search.aggs !== undefined && { aggregations: toAggregationResults(body.aggs, found.aggregations) }),
       ...(cursor !== undefined && { cursor }),
     };
-    const notice = omitted.length === 0 ? {} : { 'omitted-relations': omitted.join(', ') };
-    return { status: 200, headers: notice, body: result };
+    const omissionHeader = omitted.length === 0 ? {} : { 'omitted-relations': omitted.join(', ') };
+    return { status: 200, headers: omissionHeader, body: result };
   } catch (error) {
     const isGone = error instanceof PointInTimeGoneError;
-    // After another error, the client can repeat a request with a cursor. It has none for the first page.
-    if (page !== undefined && (isGone || sent === undefined)) closePage(context, page);
+    // Keep the point in time open only if the client can retry with its cursor. It cannot if the point in time is gone,
+    // or if this was the first page, for which it has no cursor yet.
+    if (page !== undefined && (isGone || givenCursor === undefined)) closePage(context, page);
     if (isGone) return problem('cursor-expired');
     throw error;
   }

@@ -52,56 +52,56 @@ interface Place {
   readonly isJoined: boolean;
 }
 
-/** Converts aggregations for Elasticsearch, restricted to visible documents. Adds faults to `to`. */
+/** Converts aggregations for Elasticsearch, restricted to visible documents. Adds faults to `compilation`. */
 export function compileAggregations(
-  to: Compilation,
+  compilation: Compilation,
   given: Schemas['SearchAggregations'],
   place: Place = { at: '/aggs', level: 1, bucketLevel: 0, within: 1, isJoined: false },
 ): Record<string, Aggregation> {
   return Object.fromEntries(
     Object.entries<Given>(given).map(([name, each]) => [
       toSentName(name),
-      compileAggregation(to, each, { ...place, at: member(place.at, name) }),
+      compileAggregation(compilation, each, { ...place, at: member(place.at, name) }),
     ]),
   );
 }
 
-function compileAggregation(to: Compilation, given: Given, place: Place): Aggregation {
-  to.use('aggregations', place.at);
+function compileAggregation(compilation: Compilation, given: Given, place: Place): Aggregation {
+  compilation.use('aggregations', place.at);
   const found = kinds.filter((kind) => given[kind] !== undefined);
   const [kind] = found;
   if (kind === undefined || found.length > 1) {
-    to.fault(place.at, `must have exactly one of ${kindList}`);
+    compilation.fault(place.at, `must have exactly one of ${kindList}`);
     return { filter: { match_none: {} } };
   }
   if (place.level > searchBounds.aggregationLevels) {
-    to.fault(
+    compilation.fault(
       place.at,
       `is nested too deeply: aggregations have at most ${searchBounds.aggregationLevels} levels`,
     );
     return { filter: { match_none: {} } };
   }
   const at = member(place.at, kind);
-  const buckets = toBuckets(to, given, at);
+  const buckets = toBuckets(compilation, given, at);
   const bucketLevel = place.bucketLevel + (buckets === undefined ? 0 : 1);
   if (bucketLevel > searchBounds.bucketLevels)
-    to.fault(
+    compilation.fault(
       at,
       `is nested too deeply: at most ${searchBounds.bucketLevels} levels may have several buckets`,
     );
   const within = place.within * (buckets ?? 1);
   // These two keep up to 64 KB of values for each bucket that they are in.
-  if (kind === 'percentiles' || kind === 'cardinality') to.use('buckets', at, 10 * within);
-  else if (findMetric(given) === undefined) to.use('buckets', at, within);
-  const inner = readInner(to, given, {
+  if (kind === 'percentiles' || kind === 'cardinality') compilation.use('buckets', at, 10 * within);
+  else if (findMetric(given) === undefined) compilation.use('buckets', at, within);
+  const inner = readInner(compilation, given, {
     at: member(place.at, 'aggs'),
     level: place.level + 1,
     bucketLevel,
     within,
     isJoined: place.isJoined || given.children !== undefined || given.parent !== undefined,
   });
-  const built = build(to, given, at, inner);
-  if (!place.isJoined) to.need(at, listNeededRelations(given, built));
+  const built = build(compilation, given, at, inner);
+  if (!place.isJoined) compilation.need(at, listNeededRelations(given, built));
   return built;
 }
 
@@ -112,12 +112,16 @@ function findMetric(given: Given): { readonly field: string } | undefined {
   return given[findSingleValued(given) ?? 'stats'] ?? given.percentiles;
 }
 
-function readInner(to: Compilation, given: Given, place: Place): Record<string, Aggregation> | undefined {
+function readInner(
+  compilation: Compilation,
+  given: Given,
+  place: Place,
+): Record<string, Aggregation> | undefined {
   const { aggs } = given;
   if (aggs === undefined || Object.keys(aggs).length === 0) return undefined;
   if (findMetric(given) !== undefined)
-    to.fault(place.at, 'is not allowed in an aggregation that has no buckets');
-  return compileAggregations(to, aggs, place);
+    compilation.fault(place.at, 'is not allowed in an aggregation that has no buckets');
+  return compileAggregations(compilation, aggs, place);
 }
 
 /** Returns the later relations of which one must be among the hits for the aggregation to have results. */
@@ -128,7 +132,7 @@ function listNeededRelations(given: Given, { filter }: Aggregation): readonly st
 }
 
 function build(
-  to: Compilation,
+  compilation: Compilation,
   given: Given,
   at: string,
   inner: Record<string, Aggregation> | undefined,
@@ -139,7 +143,10 @@ function build(
     const { size = 10, order } = terms;
     const { field, prefix } = toIndexed(terms.field);
     if (prefix !== '' && terms.missing !== undefined)
-      to.fault(member(at, 'missing'), 'is not supported for an attribute; count those with a filter instead');
+      compilation.fault(
+        member(at, 'missing'),
+        'is not supported for an attribute; count those with a filter instead',
+      );
     const format = readType(field) === 'date' ? { format: dayFormat } : {};
     // Depth first would also create inner buckets for values that are dropped in the end.
     const mode = inner === undefined ? {} : { collect_mode: 'breadth_first' as const };
@@ -152,7 +159,7 @@ function build(
         ...format,
         ...mode,
         ...(order !== undefined && { order: toOrder(order) }),
-        ...(terms.missing !== undefined && { missing: toMissing(to, field, terms.missing, at) }),
+        ...(terms.missing !== undefined && { missing: toMissing(compilation, field, terms.missing, at) }),
       },
       ...aggs,
     };
@@ -175,22 +182,22 @@ function build(
       ...(from !== undefined && { from }),
       ...(end !== undefined && { to: end }),
     }));
-    checkRanges(to, range, at);
+    checkRanges(compilation, range, at);
     return { range: { field: range.field, ranges }, ...aggs };
   }
   const { field } = histogram ?? date_histogram ?? {};
   if (field !== undefined) {
     // A refused histogram may have any number of intervals.
-    return { range: { field, ranges: to.faults.length > 0 ? [] : toRanges(given, field) }, ...aggs };
+    return { range: { field, ranges: compilation.faults.length > 0 ? [] : toRanges(given, field) }, ...aggs };
   }
   if (filter !== undefined) {
     const place = { at, depth: 1, noInnerHits: 'is not allowed in an aggregation, which has no hits' };
-    return { filter: compileQuery(to, filter, place), ...aggs };
+    return { filter: compileQuery(compilation, filter, place), ...aggs };
   }
-  const visible: Query = to.visible ?? { match_all: {} };
+  const visible: Query = compilation.visible ?? { match_all: {} };
   const part = { aggs: { [visiblePart]: { filter: visible, ...aggs } } };
-  if (children !== undefined) return { children: { type: to.relation(children.type) }, ...part };
-  return { parent: { type: to.relation(parent?.type ?? '') }, ...part };
+  if (children !== undefined) return { children: { type: compilation.relation(children.type) }, ...part };
+  return { parent: { type: compilation.relation(parent?.type ?? '') }, ...part };
 }
 
 /** Returns a histogram's intervals, with bounds that the field's type can hold. Each key is JSON. */
@@ -206,7 +213,7 @@ function toRanges(given: Given, field: string) {
 }
 
 /** Returns the value that stands for a missing one, as Elasticsearch expects it. */
-function toMissing(to: Compilation, field: string, value: string | number | boolean, at: string) {
+function toMissing(compilation: Compilation, field: string, value: string | number | boolean, at: string) {
   const type = readType(field);
   const place = member(at, 'missing');
   const day = type === 'date' ? toDay(String(value)) : Number.NaN;
@@ -214,8 +221,9 @@ function toMissing(to: Compilation, field: string, value: string | number | bool
   const date = day >= toDay('0001-01-01') && day <= toDay('9999-12-31') ? toDate(day) : undefined;
   if (date?.startsWith(toIso(String(value)))) return date;
   const wanted = type === 'keyword' ? 'string' : type === 'boolean' ? type : 'number';
-  if (type === 'date' || typeof value !== wanted) to.fault(place, `must be a valid value for ${field}`);
-  else checkNumber(to, field, value, place);
+  if (type === 'date' || typeof value !== wanted)
+    compilation.fault(place, `must be a valid value for ${field}`);
+  else checkNumber(compilation, field, value, place);
   return value;
 }
 
@@ -223,13 +231,17 @@ function toOrder({ _count, _key }: NonNullable<Schemas['TermsAggregation']['orde
   return _key === undefined ? { _count: _count ?? 'desc' } : { _key };
 }
 
-function checkRanges(to: Compilation, { field, ranges }: Schemas['RangeAggregation'], at: string): void {
+function checkRanges(
+  compilation: Compilation,
+  { field, ranges }: Schemas['RangeAggregation'],
+  at: string,
+): void {
   for (const [index, { from, to: end }] of ranges.entries()) {
     const place = member(member(at, 'ranges'), index);
-    if (from !== undefined) checkNumber(to, field, from, member(place, 'from'));
-    if (end !== undefined) checkNumber(to, field, end, member(place, 'to'));
-    if (from === undefined && end === undefined) to.fault(place, 'must have from or to');
+    if (from !== undefined) checkNumber(compilation, field, from, member(place, 'from'));
+    if (end !== undefined) checkNumber(compilation, field, end, member(place, 'to'));
+    if (from === undefined && end === undefined) compilation.fault(place, 'must have from or to');
     if (from !== undefined && end !== undefined && end < from)
-      to.fault(member(place, 'to'), 'must not be less than from');
+      compilation.fault(member(place, 'to'), 'must not be less than from');
   }
 }

@@ -5,7 +5,7 @@ const minDays = { day: 1, week: 7, month: 28, quarter: 90, year: 365 } as const;
 
 /** Returns the maximum number of buckets; undefined for an aggregation without a list of buckets. */
 export function toBuckets(
-  to: Compilation,
+  compilation: Compilation,
   given: Schemas['SearchAggregation'],
   at: string,
 ): number | undefined {
@@ -15,13 +15,19 @@ export function toBuckets(
   if (histogram !== undefined) {
     const { interval, hard_bounds } = histogram;
     if (interval < Math.max(Math.abs(hard_bounds.min), Math.abs(hard_bounds.max)) * Number.EPSILON * 4)
-      to.fault(member(at, 'interval'), 'is too small for bounds of this size');
-    return histogramBuckets(to, at, 'interval', (hard_bounds.max - hard_bounds.min) / interval, hard_bounds);
+      compilation.fault(member(at, 'interval'), 'is too small for bounds of this size');
+    return histogramBuckets(
+      compilation,
+      at,
+      'interval',
+      (hard_bounds.max - hard_bounds.min) / interval,
+      hard_bounds,
+    );
   }
   if (date_histogram !== undefined) {
     const { calendar_interval, hard_bounds } = date_histogram;
     const [min, max] = [toDay(hard_bounds.min), toDay(hard_bounds.max)];
-    return histogramBuckets(to, at, 'calendar_interval', (max - min) / minDays[calendar_interval], {
+    return histogramBuckets(compilation, at, 'calendar_interval', (max - min) / minDays[calendar_interval], {
       min,
       max,
     });
@@ -30,19 +36,19 @@ export function toBuckets(
 }
 
 function histogramBuckets(
-  to: Compilation,
+  compilation: Compilation,
   at: string,
   interval: string,
   intervals: number,
   { min, max }: { readonly min: number; readonly max: number },
 ): number {
   if (max < min) {
-    to.fault(member(member(at, 'hard_bounds'), 'max'), 'must not be less than min');
+    compilation.fault(member(member(at, 'hard_bounds'), 'max'), 'must not be less than min');
     return 1;
   }
   const count = Math.floor(intervals) + 2;
   if (count <= searchBounds.histogramBuckets) return count;
-  to.fault(
+  compilation.fault(
     member(at, interval),
     `is too small: hard_bounds may contain at most ${searchBounds.histogramBuckets} intervals`,
   );

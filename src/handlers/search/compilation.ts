@@ -36,7 +36,7 @@ export const searchBounds = {
   aggregations: 50,
   /** Hits and their inner hits. */
   documents: 1_000,
-  /** Size of these, if every text in them is as long as the contract allows. */
+  /** Total size of the hits and inner hits, if every text in them is as long as the contract allows. */
   megabytes: 32,
   /** Maximum number of documents that a shard collects. */
   terminateAfter: 3_000_000,
@@ -48,12 +48,12 @@ export interface InnerHits {
   readonly size: number;
   readonly sorts: number;
   readonly source: Schemas['SearchSource'] | undefined;
-  /** Maximum size of one. */
+  /** Maximum size of one inner hit. */
   readonly maxBytes: number;
 }
 
-/** The limits that all parts of a search share, in words. */
-const shared = {
+/** What error messages call each of the limits that all parts of a search share. */
+const sharedLimitNames = {
   clauses: 'clauses in a search',
   values: 'values in all terms and ids of a search',
   characters: 'characters of text in a search',
@@ -66,7 +66,11 @@ const shared = {
 /** Maximum number of faults in a response. */
 const maxFaults = 1_000;
 
-/** The state of a compilation: the documents that the caller may see, the use of each limit, and the faults. */
+/**
+ * What is collected while one search is compiled: the documents that the caller may see, the use of each limit, and the
+ * faults. Throughout this folder, `at` is the JSON pointer of a part of the request, and a relation is a kind of object
+ * in a plan's tree, such as `plan` or `benefit`.
+ */
 export class Compilation {
   /** Matches the documents that the caller may see; undefined if these are all. */
   readonly visible: Query | undefined;
@@ -94,7 +98,7 @@ export class Compilation {
     if (this.faults.length < maxFaults) this.faults.push({ pointer, detail });
   }
 
-  /** Returns the relation that the contract allows under this name. Naming it asks for it, and for its parent. */
+  /** Returns the relation that a name in the request stands for, and lets its objects and their parents be hits. */
   relation(name: string): string {
     const relation = toRelation(name);
     this.ask([relation, ...listParents(relation)]);
@@ -106,17 +110,24 @@ export class Compilation {
     for (const relation of relations) this.#asked.add(relation);
   }
 
-  /** Notes that a part of the search has results only if one of these relations, if any, is among the hits. */
+  /**
+   * Notes that the part of the search at `at` has results only if objects of one of these relations can be hits.
+   * `scopeHits` reports a fault if none can. An empty list requires nothing.
+   */
   need(at: string, relations: readonly string[]): void {
     if (relations.length > 0) this.#needs.push({ at, relations });
   }
 
-  /** Restricts the outermost query. Later relations are hits only if the search asks for them. */
+  /**
+   * Restricts the outermost query to the documents that the caller may see, and to the relations that can be hits.
+   * Those that were added after the first release are hits only if the search asks for them (see `later-relations.ts`).
+   */
   scopeHits(query: Query): Query {
     this.ask(listAsked(query));
     const identifying = listIdentifying(query);
     if (identifying.length === 0) this.#checkNeeds();
-    // Only these can match anyway, and one relation is faster to check than several.
+    // If the query requires a child, only that child's parents can match. Filtering by their relation is faster than
+    // filtering by all relations that can be hits.
     const [child] = listRequiredChildren(query);
     if (child !== undefined) return this.#scopeTo(listParents(child), query);
     const relations = allRelations.filter((relation) => !isLater(relation) || this.#asked.has(relation));
@@ -127,7 +138,10 @@ export class Compilation {
     return this.scope({ bool: { must: [query], filter: [hits] } });
   }
 
-  /** Elasticsearch caches the two filters as one clause. A term that most documents have is slow, and never cached. */
+  /**
+   * Restricts a query to the visible documents of these relations. The two filters are wrapped in one `bool`, which
+   * Elasticsearch can cache. It never caches a `term` on its own, and one that most documents match is slow.
+   */
   #scopeTo(relations: string[], query: Query): Query {
     const filter = [
       ...(this.visible === undefined ? [] : [this.visible]),
@@ -154,13 +168,13 @@ export class Compilation {
   }
 
   /** Counts what a part of the search uses, and adds a fault to the one that exceeds the limit. */
-  use(what: keyof typeof shared, at: string, count = 1): void {
+  use(what: keyof typeof sharedLimitNames, at: string, count = 1): void {
     const max = searchBounds[what];
     const before = this.#used[what];
     this.#used[what] += count;
     if (before > max || before + count <= max) return;
     const exceeds = what === 'buckets' ? 'could exceed' : 'exceeds';
-    this.fault(at, `${exceeds} the limit of ${max} ${shared[what]}`);
+    this.fault(at, `${exceeds} the limit of ${max} ${sharedLimitNames[what]}`);
   }
 
   addInnerHits(at: string, inner: InnerHits): void {

@@ -5,7 +5,7 @@
 import type { Query } from '../../es/client.ts';
 import { listRelationsWith } from './fields.ts';
 
-/** Never add to these. */
+/** The relations of the first release. Adding one here would give existing clients hits that they do not expect. */
 const firstRelations = [
   'plan',
   'planCostShare',

@@ -21,71 +21,80 @@ const integerBounds: Readonly<Record<string, number>> = {
   long: Number.MAX_SAFE_INTEGER,
 };
 
-export function compileMatch(to: Compilation, clause: Schemas['MatchClause'], at: string): Query {
+export function compileMatch(compilation: Compilation, clause: Schemas['MatchClause'], at: string): Query {
   const [field, given] = onlyEntry(clause);
   const { value: text, options } = readValue(given, 'query');
   const { fuzziness } = options;
   const query = String(text);
   const place = member(at, field);
   if (readType(field) !== 'text') {
-    if (fuzziness === undefined) return toTerm(to, field, text, options, place);
-    return toFuzzy(to, field, { ...options, value: query }, place);
+    if (fuzziness === undefined) return toTerm(compilation, field, text, options, place);
+    return toFuzzy(compilation, field, { ...options, value: query }, place);
   }
-  to.use('characters', place, query.length);
+  compilation.use('characters', place, query.length);
   if (fuzziness !== undefined)
-    return toFuzzyMatch(to, { ...options, query, fields: [field], fuzziness }, place);
+    return toFuzzyMatch(compilation, { ...options, query, fields: [field], fuzziness }, place);
   const operator = options['operator'] === 'and' ? 'and' : 'or';
   return { match: { [field]: { query, operator, ...readBoost(options) } } };
 }
 
-export function compileMatchPhrase(to: Compilation, clause: Schemas['MatchPhraseClause'], at: string): Query {
+export function compileMatchPhrase(
+  compilation: Compilation,
+  clause: Schemas['MatchPhraseClause'],
+  at: string,
+): Query {
   const [field, given] = onlyEntry(clause);
   const { value, options } = readValue(given, 'query');
   const query = String(value);
-  to.use('characters', member(at, field), query.length);
+  compilation.use('characters', member(at, field), query.length);
   return { match_phrase: { [field]: { query, slop: Number(options['slop'] ?? 0), ...readBoost(options) } } };
 }
 
-export function compileMultiMatch(to: Compilation, clause: Schemas['MultiMatchClause'], at: string): Query {
+export function compileMultiMatch(
+  compilation: Compilation,
+  clause: Schemas['MultiMatchClause'],
+  at: string,
+): Query {
   const { query, fields, type = 'best_fields', operator = 'or', fuzziness } = clause;
-  to.use('characters', member(at, 'query'), query.length * fields.length);
-  if (fuzziness !== undefined) return toFuzzyMatch(to, { ...clause, fuzziness }, member(at, 'query'));
+  compilation.use('characters', member(at, 'query'), query.length * fields.length);
+  if (fuzziness !== undefined)
+    return toFuzzyMatch(compilation, { ...clause, fuzziness }, member(at, 'query'));
   // Elasticsearch rejects an operator for phrases, whose words must all match anyway.
   const words = type === 'phrase' ? {} : { operator };
   return { multi_match: { query, fields: [...new Set(fields)], type, ...words, ...readBoost(clause) } };
 }
 
-export function compileTerm(to: Compilation, clause: Schemas['TermClause'], at: string): Query {
+export function compileTerm(compilation: Compilation, clause: Schemas['TermClause'], at: string): Query {
   const [field, given] = onlyEntry(clause);
   const { value, options } = readValue(given, 'value');
-  return toTerm(to, field, value, options, member(at, field));
+  return toTerm(compilation, field, value, options, member(at, field));
 }
 
-export function compileTerms(to: Compilation, clause: Schemas['TermsClause'], at: string): Query {
+export function compileTerms(compilation: Compilation, clause: Schemas['TermsClause'], at: string): Query {
   const [field, given] = onlyEntry(clause);
   // The contract's schema: a list of values.
   const values = given as readonly Value[];
-  to.use('values', member(at, field), values.length);
+  compilation.use('values', member(at, field), values.length);
   const indexed = values.map((value, index) =>
-    toIndexedValue(to, field, value, member(member(at, field), index)),
+    toIndexedValue(compilation, field, value, member(member(at, field), index)),
   );
   return { terms: { [toIndexed(field).field]: indexed } };
 }
 
-export function compileRange(to: Compilation, clause: Schemas['RangeClause'], at: string): Query {
+export function compileRange(compilation: Compilation, clause: Schemas['RangeClause'], at: string): Query {
   const [field, given] = onlyEntry(clause);
   const place = member(at, field);
   // The contract's schema: bounds and a boost.
   const bounds = given as Readonly<Partial<Record<'gt' | 'gte' | 'lt' | 'lte', string | number>>> & Options;
   if (bounds.gt !== undefined && bounds.gte !== undefined)
-    to.fault(member(place, 'gte'), 'must not be combined with gt');
+    compilation.fault(member(place, 'gte'), 'must not be combined with gt');
   if (bounds.lt !== undefined && bounds.lte !== undefined)
-    to.fault(member(place, 'lte'), 'must not be combined with lt');
+    compilation.fault(member(place, 'lte'), 'must not be combined with lt');
   const names = (['gt', 'gte', 'lt', 'lte'] as const).filter((name) => bounds[name] !== undefined);
-  if (names.length === 0) to.fault(place, 'must have one of gt, gte, lt, lte');
+  if (names.length === 0) compilation.fault(place, 'must have one of gt, gte, lt, lte');
   const indexed = names.map((name) => [
     name,
-    toIndexedValue(to, field, bounds[name] ?? 0, member(place, name)),
+    toIndexedValue(compilation, field, bounds[name] ?? 0, member(place, name)),
   ]);
   return { range: { [field]: { ...Object.fromEntries(indexed), ...readBoost(bounds) } } };
 }
@@ -93,26 +102,30 @@ export function compileRange(to: Compilation, clause: Schemas['RangeClause'], at
 /** Lucene fails on longer prefixes. */
 const maxPrefixBytes = 1_000;
 
-export function compilePrefix(to: Compilation, clause: Schemas['PrefixClause'], at: string): Query {
+export function compilePrefix(compilation: Compilation, clause: Schemas['PrefixClause'], at: string): Query {
   const [name, given] = onlyEntry(clause);
   const { value, options } = readValue(given, 'value');
   const { field, prefix } = toIndexed(name);
   const maxBytes = maxPrefixBytes - prefix.length;
   if (Buffer.byteLength(String(value)) > maxBytes)
-    to.fault(member(at, name), `must be at most ${maxBytes} bytes in UTF-8`);
+    compilation.fault(member(at, name), `must be at most ${maxBytes} bytes in UTF-8`);
   return { prefix: { [field]: { value: prefix + value, ...readBoost(options) } } };
 }
 
-export function compileWildcard(to: Compilation, clause: Schemas['WildcardClause'], at: string): Query {
+export function compileWildcard(
+  compilation: Compilation,
+  clause: Schemas['WildcardClause'],
+  at: string,
+): Query {
   const [field, given] = onlyEntry(clause);
   const { value, options } = readValue(given, 'value');
-  return toWildcard(to, field, { ...options, value: String(value) }, member(at, field));
+  return toWildcard(compilation, field, { ...options, value: String(value) }, member(at, field));
 }
 
-export function compileFuzzy(to: Compilation, clause: Schemas['FuzzyClause'], at: string): Query {
+export function compileFuzzy(compilation: Compilation, clause: Schemas['FuzzyClause'], at: string): Query {
   const [field, given] = onlyEntry(clause);
   const { value, options } = readValue(given, 'value');
-  return toFuzzy(to, field, { ...options, value: String(value) }, member(at, field));
+  return toFuzzy(compilation, field, { ...options, value: String(value) }, member(at, field));
 }
 
 export function compileExists(clause: Schemas['ExistsClause']): Query {
@@ -123,13 +136,22 @@ export function compileExists(clause: Schemas['ExistsClause']): Query {
     : { prefix: { [field]: { value: prefix, ...boost } } };
 }
 
-export function compileIds(to: Compilation, { values, boost }: Schemas['IdsClause'], at: string): Query {
-  to.use('values', member(at, 'values'), values.length);
+export function compileIds(
+  compilation: Compilation,
+  { values, boost }: Schemas['IdsClause'],
+  at: string,
+): Query {
+  compilation.use('values', member(at, 'values'), values.length);
   return { ids: { values: [...values], ...readBoost({ boost }) } };
 }
 
-export function compileParentId(to: Compilation, { type, id, boost }: Schemas['ParentIdClause']): Query {
-  return { parent_id: { type: to.relation(type), id, ignore_unmapped: true, ...readBoost({ boost }) } };
+export function compileParentId(
+  compilation: Compilation,
+  { type, id, boost }: Schemas['ParentIdClause'],
+): Query {
+  return {
+    parent_id: { type: compilation.relation(type), id, ignore_unmapped: true, ...readBoost({ boost }) },
+  };
 }
 
 /** Returns the boost of a clause, if it has one. */
@@ -137,28 +159,28 @@ export function readBoost({ boost }: { readonly boost?: number | undefined }): {
   return boost === undefined ? {} : { boost };
 }
 
-function toTerm(to: Compilation, field: string, given: Value, options: Options, at: string): Query {
-  const value = toIndexedValue(to, field, given, at);
+function toTerm(compilation: Compilation, field: string, given: Value, options: Options, at: string): Query {
+  const value = toIndexedValue(compilation, field, given, at);
   return { term: { [toIndexed(field).field]: { value, ...readBoost(options) } } };
 }
 
 /** Checks an exact value, and returns it as the index has it. */
-function toIndexedValue(to: Compilation, field: string, given: Value, at: string): Value {
-  checkNumber(to, field, given, at);
+function toIndexedValue(compilation: Compilation, field: string, given: Value, at: string): Value {
+  checkNumber(compilation, field, given, at);
   if (readType(field) === 'date') return toIso(String(given));
-  if (field === 'relation') return to.relation(String(given));
+  if (field === 'relation') return compilation.relation(String(given));
   // A later relation is named like the type of its objects.
-  if (field === 'objectType') to.ask([String(given)]);
+  if (field === 'objectType') compilation.ask([String(given)]);
   const { prefix } = toIndexed(field);
   return prefix === '' ? given : prefix + given;
 }
 
 /** Elasticsearch rejects numbers that an integer's type cannot hold. */
-export function checkNumber(to: Compilation, field: string, value: Value, at: string): void {
+export function checkNumber(compilation: Compilation, field: string, value: Value, at: string): void {
   const max = integerBounds[readType(field)];
   if (max === undefined || (Number.isInteger(value) && Number(value) >= -max - 1 && Number(value) <= max))
     return;
-  to.fault(at, `must be a whole number from ${-max - 1} to ${max}`);
+  compilation.fault(at, `must be a whole number from ${-max - 1} to ${max}`);
 }
 
 /** Returns the field of a clause, and its value. The contract allows only one. */

@@ -16,24 +16,29 @@ interface FuzzyMatch extends Omit<Schemas['MultiMatchClause'], 'fields'> {
 }
 
 export function toWildcard(
-  to: Compilation,
+  compilation: Compilation,
   name: string,
   options: Schemas['WildcardOptions'],
   at: string,
 ): Query {
   const { value, case_insensitive = false, boost = 1 } = options;
-  checkPattern(to, value, at);
+  checkPattern(compilation, value, at);
   // After a `*`, each `?` can double the states of Lucene's automaton.
   if ((value.match(/[*?]/g)?.length ?? 0) > searchBounds.wildcards)
-    to.fault(at, `must have at most ${searchBounds.wildcards} of * and ?`);
+    compilation.fault(at, `must have at most ${searchBounds.wildcards} of * and ?`);
   const { field, prefix } = toIndexed(name);
   return { wildcard: { [field]: { value: prefix + value, case_insensitive, boost } } };
 }
 
-export function toFuzzy(to: Compilation, name: string, options: Schemas['FuzzyOptions'], at: string): Query {
+export function toFuzzy(
+  compilation: Compilation,
+  name: string,
+  options: Schemas['FuzzyOptions'],
+  at: string,
+): Query {
   const { value, fuzziness = 'AUTO', prefix_length = 0, transpositions = true, boost = 1 } = options;
-  if (name === '_id') to.fault(at, 'cannot be fuzzy; use objectId instead');
-  checkPattern(to, value, at);
+  if (name === '_id') compilation.fault(at, 'cannot be fuzzy; use objectId instead');
+  checkPattern(compilation, value, at);
   const { field, prefix } = toIndexed(name);
   // An attribute's name must be exact, and does not count toward the length.
   const auto = `AUTO:${prefix.length + 3},${prefix.length + 6}`;
@@ -52,11 +57,11 @@ export function toFuzzy(to: Compilation, name: string, options: Schemas['FuzzyOp
 }
 
 /** Matches the words of a text despite typos. */
-export function toFuzzyMatch(to: Compilation, clause: FuzzyMatch, at: string): Query {
+export function toFuzzyMatch(compilation: Compilation, clause: FuzzyMatch, at: string): Query {
   const { query, type = 'best_fields', operator = 'or', fuzziness, prefix_length = 0, boost = 1 } = clause;
   const fields = [...new Set(clause.fields)];
-  if (type === 'phrase') to.fault(at, 'cannot be a fuzzy phrase; remove either fuzziness or type');
-  checkPattern(to, query, at, fields.length);
+  if (type === 'phrase') compilation.fault(at, 'cannot be a fuzzy phrase; remove either fuzziness or type');
+  checkPattern(compilation, query, at, fields.length);
   const match = { query, fields, type, operator, fuzziness, prefix_length, fuzzy_rewrite: rewrite, boost };
   const texts = fields.filter((field) => readType(field) === 'text');
   if (texts.length === 0 || !/s\b/i.test(query)) return { multi_match: match };
@@ -66,15 +71,15 @@ export function toFuzzyMatch(to: Compilation, clause: FuzzyMatch, at: string): Q
 }
 
 /** Elasticsearch compiles each pattern on each shard, without a timeout. */
-function checkPattern(to: Compilation, text: string, at: string, fields = 1): void {
+function checkPattern(compilation: Compilation, text: string, at: string, fields = 1): void {
   const bytes = Buffer.byteLength(text);
-  to.use('patterns', at, fields);
-  to.use('patternBytes', at, fields * bytes);
+  compilation.use('patterns', at, fields);
+  compilation.use('patternBytes', at, fields * bytes);
   if (bytes > searchBounds.onePatternBytes)
-    to.fault(
+    compilation.fault(
       at,
       `must be at most ${searchBounds.onePatternBytes} bytes of UTF-8 in a wildcard or fuzzy clause`,
     );
   if (!isCheapPattern(text))
-    to.fault(at, `must have at most ${maxNonAscii} distinct characters outside of ASCII`);
+    compilation.fault(at, `must have at most ${maxNonAscii} distinct characters outside of ASCII`);
 }

@@ -8,61 +8,63 @@ import { checkHighlight, compileFetch, compileHighlight, compileSort } from './r
 
 /** Default number of hits. */
 const defaultSize = 10;
-const defaultCounted = 10_000;
+const defaultTrackTotalHits = 10_000;
 
 export function readSize({ size = defaultSize }: Schemas['SearchRequest']): number {
   return size;
 }
 
 /**
- * Converts a request to a search in the documents that the caller may see. Uses only known members of the request. Adds
- * faults to `to`; if there are any, the search must not be sent.
+ * Converts a request to a search in the documents that the caller may see. The search is built from the properties that
+ * the contract knows, so nothing else reaches Elasticsearch. Adds faults to `compilation`; if there are any, the search
+ * must not be sent.
  *
- * @param isFirst whether it is the first page, which has the aggregations
+ * @param isFirstPage only the first page of a search has aggregations
  */
 export function compileSearch(
-  to: Compilation,
+  compilation: Compilation,
   request: Schemas['SearchRequest'],
   timeoutMs: number,
-  isFirst: boolean,
+  isFirstPage: boolean,
 ): DocumentSearch {
   const { query = { match_all: {} }, from = 0, sort, aggs, highlight, paged, cursor } = request;
   const size = readSize(request);
-  if (request.allRelations === true) to.ask(allRelations);
-  const compiled = compileQuery(to, query, { at: '/query', depth: 1, noInnerHits: undefined });
-  checkHighlight(to, highlight, '');
-  checkHits(to, size, measureHit(request));
-  const aggregations = aggs === undefined ? undefined : compileAggregations(to, aggs);
+  if (request.allRelations === true) compilation.ask(allRelations);
+  const compiled = compileQuery(compilation, query, { at: '/query', depth: 1, noInnerHits: undefined });
+  checkHighlight(compilation, highlight, '');
+  checkHits(compilation, size, measureHit(request));
+  const aggregations = aggs === undefined ? undefined : compileAggregations(compilation, aggs);
   const isPaged = paged === true || cursor !== undefined;
   if (isPaged && from > 0)
-    to.fault('/from', 'must not be combined with paged or cursor; use one way of paging');
+    compilation.fault('/from', 'must not be combined with paged or cursor; use one way of paging');
   return {
-    query: to.scopeHits(compiled),
+    query: compilation.scopeHits(compiled),
     ...(from > 0 && { from }),
-    // One more shows whether another page follows.
+    // A paged search asks for one extra hit, which shows whether another page follows.
     size: isPaged && size > 0 ? size + 1 : size,
     sort: compileSort(sort),
     fetch: compileFetch(request._source),
-    ...(aggregations !== undefined && isFirst && { aggs: aggregations }),
+    ...(aggregations !== undefined && isFirstPage && { aggs: aggregations }),
     ...(highlight !== undefined && { highlight: compileHighlight(highlight) }),
-    trackTotalHits: request.track_total_hits ?? defaultCounted,
+    trackTotalHits: request.track_total_hits ?? defaultTrackTotalHits,
     timeoutMs,
     terminateAfter: searchBounds.terminateAfter,
   };
 }
 
-function checkHits(to: Compilation, size: number, hitBytes: number): void {
+/** Adds a fault if the hits and their inner hits could be too many, or too large, for one response. */
+function checkHits(compilation: Compilation, size: number, hitBytes: number): void {
   const { documents, megabytes } = searchBounds;
-  const inner = [...to.inner.values()];
+  const inner = [...compilation.inner.values()];
   const count = inner.reduce((product, each) => product * (each.size + 1), size);
   const innerBytes = Math.max(0, ...inner.map(({ maxBytes }) => maxBytes));
   if (count > documents) {
-    to.fault(
+    compilation.fault(
       '/size',
       `is too large with inner_hits: hits and inner hits together are limited to ${documents}`,
     );
   } else if (size * hitBytes + (count - size) * innerBytes > megabytes * 1e6) {
-    to.fault(
+    compilation.fault(
       '/size',
       `is too large: the hits could exceed ${megabytes} MB. Request fewer, or use shorter highlight tags or fewer sort fields`,
     );

@@ -65,12 +65,12 @@ function toClause(field: string, given: Schemas['SortOrder'] | undefined): SortC
 
 /** @param at the place of the search or the inner hits that have it */
 export function checkHighlight(
-  to: Compilation,
+  compilation: Compilation,
   highlight: Schemas['SearchHighlight'] | undefined,
   at: string,
 ): void {
   if (highlight?.pre_tags !== undefined && highlight.post_tags === undefined)
-    to.fault(member(at, 'highlight'), 'has pre_tags, so it needs post_tags, too');
+    compilation.fault(member(at, 'highlight'), 'has pre_tags, so it needs post_tags, too');
 }
 
 /** Converts the highlight options of a search for Elasticsearch. */
