@@ -50,7 +50,7 @@ export interface TakeOptions {
   readonly lingerMs?: number;
 }
 
-/** With more groups, a consumer has a backlog, and does not wait for others. */
+/** Once this many plans are waiting, the consumer has a backlog, and writes them without waiting for more. */
 const maxCollected = 50;
 
 /** Collects deliveries, and groups them by key. The prefetch of the subscription limits its size. */
@@ -137,7 +137,8 @@ export class BatchBuffer {
     { waitMs = 0, collectUntil = 0, lingerMs = 0 }: TakeOptions = {},
   ): Promise<DeliveryGroup[]> {
     if (this.#groups.size === 0) await this.#wait(waitMs, () => this.#groups.size > 0);
-    // Timers count whole milliseconds. If this one ended early, the bulk would not refresh the index, as nothing is due.
+    // Round up, because timers count whole milliseconds. If the wait ended just before the refresh is due, the bulk
+    // request would not include the refresh.
     const collectMs = Math.ceil(collectUntil - performance.now());
     if (this.#groups.size > 0 && collectMs > 0) {
       await this.#wait(collectMs, () => this.#isComplete());

@@ -48,7 +48,7 @@ const quickLaneMs = 2_000;
 export interface BatchLoopDeps extends WriteDeps {
   /** Lane → its waiting changes. */
   readonly buffers: Readonly<Record<Lane, BatchBuffer>>;
-  /** Lane → reports failures of engines. */
+  /** For each lane, the reporter that is told when an engine's failure stalls the lane, and when that ends. */
   readonly lanePauses: Readonly<Record<Lane, StallReporter>>;
   readonly projecting: ProjectionMeter;
   /** Maximum number of plans in one batch. */
@@ -56,11 +56,11 @@ export interface BatchLoopDeps extends WriteDeps {
   /** Maximum total bytes of their bodies. */
   readonly batchBytes: number;
   readonly batchLingerMs: number;
-  /** Time between two refreshes: at most, without a backlog; at least, with one. */
+  /** Without a backlog, this is the longest time between two refreshes. During a backlog, it is the shortest. */
   readonly refreshMs: number;
   /** Time between two refreshes while nobody looks at the index. */
   readonly idleRefreshMs: number;
-  /** Tells when somebody looks; undefined if that does not matter. */
+  /** Tells whether anybody is reading the index. Without it, `idleRefreshMs` never applies. */
   readonly looks?: Looks | undefined;
 }
 
@@ -78,15 +78,17 @@ export class BatchLoop {
   readonly #forwarding = new Set<Promise<void>>();
   /** The batch that is being written. */
   #batch: readonly DeliveryGroup[] = [];
-  /** Entries that must be refreshed and marked, … */
+  /** The plans that have been written to the index, but are not yet marked as searchable in Redis. */
   #written: WrittenPlan[] = [];
-  /** … and the groups to acknowledge after that. */
+  /** The deliveries to acknowledge once those plans are marked. */
   #unacknowledged: DeliveryGroup[] = [];
-  /** Whether these entries were refreshed by their bulk, so that they can be marked at once. */
+  /** Whether the bulk request that wrote those plans also refreshed the index, so that they can be marked at once. */
   #isRefreshed = false;
   /** Number of consecutive batches that failed completely. */
   #failures = 0;
+  /** No batch begins before this time, because the loop is backing off or yielding to the quick lane. */
   #resumesMs = 0;
+  /** Whether the latest batch consists of retries, as opposed to new changes. */
   #retriedLast = false;
   /** Whether some changes did not fit into the last batch. */
   #hasMore = false;
@@ -214,7 +216,7 @@ export class BatchLoop {
     if (this.#lane === 'bulk' && isInUse) this.#resumesMs = Math.max(this.#resumesMs, nowMs + tookMs);
   }
 
-  /** A pause lasts until there is nothing to retry. */
+  /** Reports stalls like `#pause`, except that one success does not end a stall while other plans await a retry. */
   readonly #stall = {
     begin: (reason: string) => this.#pause.begin(reason),
     end: () => {
@@ -255,7 +257,8 @@ export class BatchLoop {
         for (const { ack } of deliveries) ack();
       });
     } else {
-      // Write them again as repeats, because some of the writes may have succeeded.
+      // The index was missing, so these plans must be written again. Some of the first writes may have succeeded, so
+      // the plans are treated like redelivered ones.
       this.#buffer.putBack(groups.map((group) => ({ ...group, mayRepeat: true })));
     }
     this.#written = [];

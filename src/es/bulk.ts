@@ -26,7 +26,7 @@ export type BulkStep = {
 export type StepResult =
   /** `isVisible`: searches see it, because all copies of its shard were refreshed. */
   | { readonly result: 'done'; readonly isVisible: boolean }
-  /** `version` is that of the index; 0 if Elasticsearch does not report it. */
+  /** `version` is the one that the document has in the index; 0 if it is not known. */
   | { readonly result: 'conflict'; readonly version: number }
   | { readonly result: 'rejected'; readonly reason: string }
   | { readonly result: 'unfinished'; readonly error: Error };
@@ -39,7 +39,7 @@ export class BulkUnfinishedError extends Error {
 /** Elasticsearch is overloaded: less must be sent at a time. */
 export class BulkOverloadError extends BulkUnfinishedError {}
 
-/** Encoded steps. Their plans need not be kept in memory. */
+/** Steps that are serialized for the request, so that the plans they came from need not stay in memory. */
 export interface EncodedSteps {
   readonly targets: readonly StepTarget[];
   /** Newline-delimited JSON. */
@@ -67,10 +67,10 @@ interface BulkAnswer {
   readonly items?: readonly Readonly<Record<string, BulkItem>>[];
 }
 
-/** Reasons are stored, and some quote the rejected document. */
+/** Reasons are cut to this length, because they are stored, and some of them quote the rejected document. */
 const maxReasonLength = 1_000;
 
-/** The fields of the answer that Elasticsearch returns. */
+/** The only fields that Elasticsearch is asked to return, which keeps the answer to a large bulk request small. */
 const answerFields = [
   'error',
   'items.*.status',
@@ -93,9 +93,10 @@ const contentErrors = new Set([
 ]);
 
 /**
- * Sends steps in one request, and returns their results in the same order. The order of steps does not matter, and they
- * can be repeated: a document or a delete replaces every version that is not newer. If the request fails, all of them
- * are unfinished: with `BulkOverloadError` if Elasticsearch rejects it as too much or does not answer in time.
+ * Sends steps in one request, and returns their results in the same order. It is safe to repeat a step, because a write
+ * or a delete never replaces a newer version. If the request as a whole fails, this does not throw, but reports every
+ * step as unfinished. The error is a `BulkOverloadError` if Elasticsearch is overloaded, finds the request too large,
+ * or does not answer in time.
  *
  * @param isRefreshing whether to refresh the written shards before the answer
  */
@@ -157,11 +158,12 @@ function toResult(
   if (item === undefined)
     return unfinished(new BulkUnfinishedError('the answer has fewer items than the request'));
   if ((item._shards?.failed ?? 0) > 0) return unfinished(new BulkUnfinishedError('a shard copy failed'));
-  // A delete of a missing document is 404; a version conflict, or a create of an existing document, is 409.
+  // A 404 without an error means that a delete found no document, which is as good as deleting it.
   if (item.status < 300 || (item.status === 404 && item.error === undefined)) {
     return { result: 'done', isVisible: item.forced_refresh === true };
   }
-  // A delete that conflicts, and a create of a document that exists, need no further work.
+  // A 409 is a version conflict, or a create of a document that exists. Only an `index` step needs the version, because
+  // its plan may have to be rewritten above it. A delete or a create needs no further work.
   if (item.status === 409) {
     return { result: 'conflict', version: action === 'index' ? versionIn(item.error?.reason) : 0 };
   }
@@ -203,7 +205,8 @@ function toLines(step: BulkStep): string {
   const { action, index, id, routing } = step;
   const meta = `"_index":${JSON.stringify(index)},"_id":${JSON.stringify(id)},"routing":${JSON.stringify(routing)}`;
   if (action === 'create') return `{"create":{${meta}}}\n${step.source}\n`;
-  // The version can be inserted as digits: it is below 2^53, and JSON has no other limit.
+  // The version is a string of digits, so without quotes it is a JSON number. With `external_gte`, Elasticsearch also
+  // accepts the version that the document already has, so that a step can be repeated.
   const line = `{"${action}":{${meta},"version":${step.version},"version_type":"external_gte"}}\n`;
   return action === 'delete' ? line : `${line}${step.source}\n`;
 }

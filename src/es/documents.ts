@@ -36,7 +36,7 @@ export interface PlanDocument {
  */
 export function planDocuments({ plan, revision, body, bucket, checksum }: PlanAtRevision): PlanDocument[] {
   if (body === undefined) return [];
-  // The contract has accepted it.
+  // The cast is safe, because the plan was validated before it was stored.
   const parsed = JSON.parse(body) as Plan;
   const attributes = listAttributes(parsed);
   const places = listPlaces(parsed);
@@ -45,6 +45,7 @@ export function planDocuments({ plan, revision, body, bucket, checksum }: PlanAt
     ...(attributes.length > 0 && { attributes }),
     ...(places.length > 0 && { premiums: { places } }),
   };
+  // Every plan must have a copay, even if its real one is unknown. Searches must not match such a placeholder.
   const { copay: _, ...knownShares } = parsed.planCostShares;
   const known = hasUnknownCopay(parsed) ? { ...parsed, planCostShares: knownShares } : parsed;
   const nodes = listNodes(tree, known);

@@ -24,15 +24,17 @@ type Refused<Name extends Operation> = Extract<
   { readonly status: 404 | 409 | 422 }
 >;
 
-/** A change of the present plan. */
+/** A change that is calculated from the stored plan: a patch or an undo. */
 interface Change<Name extends Operation> {
-  /** Distinguishes the request from other changes. */
+  /** The requested change, which tells a retry from a different request with the same idempotency key. */
   readonly content: object;
   /** Bytes of other plans that the request has in memory. */
   readonly heldBytes: number;
-  /** Returns the new plan, prepared for the commit, or why it is rejected. `present` is undefined if there is no plan. */
+  /**
+   * Returns the new plan, prepared for the commit, or why it is refused. `current` is undefined if there is no plan.
+   */
   readonly apply: (
-    present: StoredPlan | undefined,
+    current: StoredPlan | undefined,
     strict: boolean,
   ) => PlanDocument | { readonly refused: Refused<Name> };
 }
@@ -52,27 +54,29 @@ export async function changePlan<Name extends Operation>(
   const preferences = parsePreferences(request.headers.prefer);
   const change = toChange(context, request, preferences, content);
   const endsMs = performance.now() + context.commitDeadlineMs;
-  // The plans that this request has in memory, until it is answered.
+  // A small patch can load a large plan, so the old and the new plan count against the memory budget for bodies.
   using reservation = context.bodies.open(ownerOf(principal));
   for (;;) {
-    const present = await readPlan(context.store, caller, plan);
-    const result = apply(present, preferences.strict);
+    const current = await readPlan(context.store, caller, plan);
+    const result = apply(current, preferences.strict);
     const document = 'refused' in result ? undefined : result;
     reservation.release();
-    holdPlans(reservation, heldBytes + (present?.body.length ?? 0) + (document?.body.length ?? 0));
-    // Commit even what is refused: the change may be meant for an earlier revision, or may have been made already.
-    const creates = present === undefined && document !== undefined;
+    holdPlans(reservation, heldBytes + (current?.body.length ?? 0) + (document?.body.length ?? 0));
+    // A refused change still goes to Redis, as a `check` that writes nothing, because another answer may take priority.
+    // If the change was meant for an earlier revision, the client must get 412. If it is a retry of a change that
+    // succeeded, the client must get the first answer again.
+    const isCreation = current === undefined && document !== undefined;
     const outcome = await commit(
       context.store,
       {
         org: document?.org ?? '',
         objects: document?.objects ?? [],
         body: document?.body ?? '',
-        operation: document === undefined ? 'check' : creates ? 'replace' : 'patch',
+        operation: document === undefined ? 'check' : isCreation ? 'replace' : 'patch',
         plan,
         ...change,
-        ...(creates && { ifNoneMatch: '*' as const }),
-        base: present?.revision ?? '0',
+        ...(isCreation && { ifNoneMatch: '*' as const }),
+        base: current?.revision ?? '0',
       },
       Math.max(endsMs - performance.now(), 1),
     );
@@ -83,22 +87,23 @@ export async function changePlan<Name extends Operation>(
       case 'committed':
       case 'unchanged': {
         const { revision, replayed } = outcome;
-        const written = {
+        const responseHeaders = {
           etag: entityTag(revision),
           ...(await waitUntilSearchable(context, request, { plan, ...outcome, preferences })),
         };
-        if (!hasBody(request, preferences)) return { status: 204, headers: written } as const;
-        // A repeated change was made to an earlier plan than the present one.
+        if (!hasBody(request, preferences)) return { status: 204, headers: responseHeaders } as const;
+        // A retry must return the plan as the first request left it. `document` is not that plan, because it comes from
+        // applying the change a second time.
         const found = replayed ? await findRevision(context, caller, plan, Number(revision)) : document;
-        // Only a revision that was lost with the history has none.
-        if (found?.body === undefined) return { status: 204, headers: written } as const;
-        return { status: 200, headers: written, body: new Json<Plan>(found.body) } as const;
+        // The body is missing only if the history has lost that revision. The write itself still succeeded.
+        if (found?.body === undefined) return { status: 204, headers: responseHeaders } as const;
+        return { status: 200, headers: responseHeaders, body: new Json<Plan>(found.body) } as const;
       }
       case 'checked':
         if (!('refused' in result)) throw new Error('a change was not written');
         return result.refused;
       case 'not-found':
-        return present === undefined && 'refused' in result ? result.refused : notFound();
+        return current === undefined && 'refused' in result ? result.refused : notFound();
       case 'precondition-required':
         return problem('precondition-required');
       case 'precondition-failed':
@@ -152,7 +157,7 @@ export function toResult(
     tidy?.(plan);
     const document = toDocument(plan, strict);
     faults.push(...document.faults);
-    // Limited like a body: otherwise the result of a GET could not be sent back by PUT.
+    // The result has the same size limit as a request body. Otherwise, a client could not PUT a plan that it has read.
     if (isLongerThan(maxBytes, document.body)) {
       faults.push({
         pointer: '',

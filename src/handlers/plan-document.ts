@@ -14,7 +14,11 @@ export interface PlanDocument {
   readonly faults: readonly Fault[];
 }
 
-/** @param strict whether `strictFaults` count, too */
+/**
+ * Prepares a plan for the commit: lists the IDs of its objects, serializes it in canonical form, and finds its faults.
+ *
+ * @param strict whether to also report values that are valid, but probably a mistake
+ */
 export function toDocument(plan: Plan, strict = false): PlanDocument {
   const org = plan._org;
   const objects: string[] = [];
@@ -23,9 +27,9 @@ export function toDocument(plan: Plan, strict = false): PlanDocument {
     objects.push(id);
     isOfOneOrg &&= node['_org'] === org;
   });
-  const isSound = isOfOneOrg && new Set(objects).size === objects.length;
-  // Locate the faults only if there are any.
-  const faults = [...(isSound ? [] : treeFaults(plan)), ...(strict ? strictFaults(plan) : [])];
+  const isValidTree = isOfOneOrg && new Set(objects).size === objects.length;
+  // `treeFaults` walks the tree again to find each fault's JSON pointer, so a valid plan skips it.
+  const faults = [...(isValidTree ? [] : treeFaults(plan)), ...(strict ? strictFaults(plan) : [])];
   return { org, objects, body: canonical(plan), faults };
 }
 
@@ -44,7 +48,10 @@ const maxFaults = 1_000;
 
 const orgDiffers = 'must equal the _org of the plan';
 
-/** Returns the faults without those of objects whose `_org` only differs because the plan's own was changed. */
+/**
+ * Drops the faults that say an object's `_org` differs from its plan's. When a change tries to move a plan to another
+ * organization, each of its objects would otherwise report that one mistake again.
+ */
 export function withoutMove(faults: readonly Fault[]): Fault[] {
   return faults.filter(({ detail }) => detail !== orgDiffers);
 }

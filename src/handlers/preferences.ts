@@ -95,8 +95,8 @@ export function willWait(context: Context, { principal }: Client, { waitMs }: Pr
 }
 
 /**
- * Waits as the caller prefers, and returns the headers that every write has. If too many writes are already waiting,
- * reports the write as pending at once.
+ * Returns the headers that every write's response has. If the client sent `Prefer: wait`, it first waits up to that
+ * long for the write to become searchable. If too many writes are already waiting, it reports `pending` at once.
  */
 export async function waitUntilSearchable(
   context: Context,
@@ -129,7 +129,8 @@ async function waitForState(
   using _held = slot;
   const caller = toCaller(context, principal);
   const endsMs = performance.now() + waitMs;
-  // One at a time, as one slot allows. When the last is searchable, the others usually are, too.
+  // The request holds one slot, so it waits for one plan at a time. It starts with the last plan, because once that is
+  // searchable, the others usually are, too.
   for (const { plan, revision } of written.toReversed()) {
     const leftMs = Math.max(endsMs - performance.now(), 0);
     const state = await waits.untilSearchable(caller, plan, revision, leftMs, [closing, signal]);

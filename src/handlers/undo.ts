@@ -8,7 +8,7 @@ import type { StoredPlan } from '../store/stored-plan.ts';
 import { toResult } from './change-plan.ts';
 
 /**
- * Merges the way back, from a revision to the one before it, into the present plan. That brings back only IDs that the
+ * Merges the way back, from a revision to the one before it, into the current plan. That brings back only IDs that the
  * plan has had, so reserved ones are not refused.
  *
  * @param before the plan before that revision
@@ -16,18 +16,18 @@ import { toResult } from './change-plan.ts';
 export function reverse(
   undone: Pick<Revision, 'plan' | 'org' | 'body'>,
   before: string | undefined,
-  present: StoredPlan | undefined,
+  current: StoredPlan | undefined,
   { maxBytes, strict }: { readonly maxBytes: number; readonly strict: boolean },
 ) {
   const toPlan = (plan: Json) => toResult(plan, undone, maxBytes, strict);
   if (before === undefined) return { refused: missing('The history has no plan before this revision.') };
   if (undone.body === undefined) {
     // Only a create can follow a deletion.
-    if (present !== undefined) return conflict(obstacles.recreated);
+    if (current !== undefined) return conflict(obstacles.recreated);
     return toPlan(JSON.parse(before));
   }
-  if (present === undefined) return { refused: missing(obstacles.deleted) };
-  const result = reverseChange(JSON.parse(before), JSON.parse(undone.body), JSON.parse(present.body));
+  if (current === undefined) return { refused: missing(obstacles.deleted) };
+  const result = reverseChange(JSON.parse(before), JSON.parse(undone.body), JSON.parse(current.body));
   return 'reason' in result ? conflict(result.reason, result.conflicts) : toPlan(result.plan as JsonObject);
 }
 

@@ -6,7 +6,7 @@ import { type Client, type Context, toCaller } from './context.ts';
 import { type Preferences, willWait } from './preferences.ts';
 import { readTags } from './revision-names.ts';
 
-/** What all requests that write have. */
+/** The properties that every write request has. */
 type WriteRequest = Client & {
   readonly trace: string;
   readonly headers: {
@@ -27,7 +27,7 @@ export function toWrite(context: Context, request: WriteRequest, preferences: Pr
 
 /** Returns the part of a commit that says who makes it, and why. */
 export function toAuthor(context: Context, { principal, trace, headers }: WriteRequest) {
-  // The contract accepts only valid percent-encoding. An empty header says nothing.
+  // Decoding cannot throw, because the contract accepts only valid percent-encoding. An empty header counts as absent.
   const onBehalfOf = decodeURIComponent(headers['on-behalf-of'] ?? '');
   const reason = decodeURIComponent(headers['change-reason'] ?? '');
   const changeSet = headers['change-set'];
@@ -52,7 +52,7 @@ export function requireOwnStore({ identity }: Context): void {
   throw new Failure('unavailable', detail, { retryAfterS: 30, reason: identity.refusal });
 }
 
-/** What all requests that change a plan have. */
+/** The properties of a request that changes the plan named in its path. */
 export type ChangeRequest = WriteRequest & {
   readonly params: { readonly objectId: string };
   readonly headers: {
@@ -64,10 +64,10 @@ export type ChangeRequest = WriteRequest & {
 };
 
 /**
- * Returns the part of a commit that all changes of a plan have: that of `toWrite`, the preconditions (RFC 9110 §13.1),
- * and how to recognise the request when it is repeated. Throws like `toWrite`.
+ * Returns what `toWrite` does, plus the preconditions (RFC 9110 §13.1) and the idempotency key of a change. Throws like
+ * `toWrite`.
  *
- * @param content what the request changes
+ * @param content the requested change, which tells a retry from a different request with the same key
  */
 export function toChange(
   context: Context,
@@ -82,8 +82,9 @@ export function toChange(
     ifNoneMatch: readTags(headers['if-none-match']),
   };
   const key = headers['idempotency-key'];
-  // The key belongs to the plan, because programs may send one with all their requests. A caller that may no longer
-  // change the plans of all organizations has other keys.
+  // Some programs send the same key with all their requests, so a key applies to only one plan. It also depends on
+  // whether the caller may change every organization's plans, so that a caller who loses that right is not given the
+  // answers that were stored before.
   const scope = [params.objectId, write.caller.all];
   // Programs that lack a key may send an empty header.
   const idempotency = key

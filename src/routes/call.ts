@@ -14,18 +14,21 @@ export type Payload = string | Uint8Array | Response | undefined;
 
 /** The route that a request is for. */
 export interface Target {
-  /** The operation; undefined for another path, or another method. */
+  /** The operation's ID; undefined if the contract does not have the request's path or method. */
   readonly id: string | undefined;
   /** The path template; null if there is none. */
   readonly path: string | null;
-  /** See `Operation`. */
+  /** Set only if the operation is `x-public`. Lists the query parameters that still need a token. */
   readonly publicExcept?: readonly string[] | undefined;
   readonly write: (call: Call, set: ResponseState, answer: AnyAnswer) => Payload;
 }
 
 const empty = Object.freeze({});
 
-/** One request. The hooks of its route fill it, and then the handler gets it. */
+/**
+ * One request. The hooks in `protocol.ts` fill in its caller, parameters, and body as they check them. The handler then
+ * receives this object as its `request`.
+ */
 export class Call {
   readonly target: Target;
   readonly method: string;
@@ -40,7 +43,7 @@ export class Call {
   principal: Principal | undefined = undefined;
   /** The media type of the request body; undefined if there is none. */
   mediaType: string | undefined = undefined;
-  /** Memory of the body, held until the handler has answered. */
+  /** The body's share of the memory budget for all bodies. It is released when the handler has answered. */
   reservation: Reservation | undefined = undefined;
   /** The cause of a failure below the handler, for the log. */
   reason: string | undefined = undefined;

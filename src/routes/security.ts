@@ -5,7 +5,8 @@ import type { AuthenticationFailure } from '../auth/principal.ts';
 import { HttpProblemError } from './answer.ts';
 
 /**
- * A lone surrogate, which neither a query nor a form can have as a name: tokens there end up in logs (RFC 6750 §5.3).
+ * The bearer plugin also looks for a token in the query and the body, but tokens in URLs end up in logs (RFC 6750
+ * §5.3). So we give it a parameter name that no query or form can contain: a lone surrogate.
  */
 const nowhere = '\uD800';
 

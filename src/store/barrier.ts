@@ -18,12 +18,15 @@ export interface Replicas {
   readonly known: number;
 }
 
-/** `WAIT` blocks the connection, and the number of required replicas may have changed meanwhile. */
+/** Each `WAIT` is short, because it blocks the connection, and because the number of required replicas can change. */
 const waitMs = 100;
 /** After this time the answer counts as lost, like that of a broken connection. */
 const patienceMs = 3_000;
 const channel = 'planbase:barrier';
-/** Deletes must pass without free memory, and reads must not wait for the primary's disk. */
+/**
+ * Replaces `PUBLISH` in a cluster. `allow-oom` lets deletes pass the barrier when Redis is out of memory.
+ * `REPL_REPLICA` keeps the key out of the append-only file, so that reads do not wait for the primary's disk.
+ */
 const clusterScript = `#!lua flags=allow-oom
 redis.set_repl(redis.REPL_REPLICA)
 redis.call('SET', KEYS[1], '')
@@ -31,7 +34,7 @@ redis.call('DEL', KEYS[1])`;
 /** The answers of a former primary: it is a replica now, has become one meanwhile, or has lost its cluster. */
 const demoted = /^(UNBLOCKED|MOVED|READONLY|CLUSTERDOWN)|WAIT cannot be used/;
 
-/** Too few replicas have an answer of Redis, so it may get lost. Counts as a fault of the connection. */
+/** Too few replicas have the data behind an answer, so a failover could lose it. This counts as a lost connection. */
 export class NotReplicatedError extends Error {}
 
 const barriers = new WeakMap<Redis, Barrier>();

@@ -13,18 +13,19 @@ import {
 } from './errors.ts';
 import { isMemoryTight, refreshMemory } from './memory.ts';
 
-/** The part of an envelope that comes from the store. */
+/** The commit's ID, and the limits that Redis enforces. They are added to the request's JSON, its envelope. */
 interface Terms {
   readonly id: string;
-  /** On Redis' clock. */
+  /** The time after which Redis refuses the commit, on Redis' own clock. */
   readonly deadlineMs: number;
   readonly streamBytes: number;
   readonly maxPlans: number | undefined;
+  /** Whether Redis is almost out of memory. It then refuses writes that add a plan or make one larger. */
   readonly tight: boolean;
 }
 
 interface Attempts {
-  /** On the clock of `Date.now()`. */
+  /** The time at which to stop retrying, on the clock of `Date.now()`. */
   readonly endsMs: number;
   /** What the caller can do if the outcome stays unknown; undefined for a request that writes nothing. */
   readonly advice: string | undefined;
@@ -63,34 +64,36 @@ export async function sendUntilAnswered<Outcome>(
 ): Promise<Outcome> {
   refreshClock(store);
   const memoryMeasured = refreshMemory(store);
-  // A write must not be rejected because Redis was full when somebody last wrote.
+  // Writes do not usually wait for the new measurement. But the last one may be as old as the last write, so if it says
+  // that Redis is almost full, check again before refusing this write.
   if (isMemoryTight(store.memory)) await memoryMeasured;
   const id = crypto.randomUUID();
   let terms = toTerms(store, id, endsMs);
-  // Whether an attempt was sent whose outcome is not known.
-  let isUnknown = false;
-  const failure = (cause?: unknown) =>
-    isUnknown && advice !== undefined ? outcomeUnknown(advice, cause) : cause;
+  // Once an attempt was sent and got no answer, a failure can no longer tell the client that nothing was written.
+  let mayHaveCommitted = false;
+  const toThrownError = (cause?: unknown) =>
+    mayHaveCommitted && advice !== undefined ? outcomeUnknown(advice, cause) : cause;
   for (;;) {
     let answer: Answer | 'unsent' | 'unknown';
     try {
       answer = await sendOnce(store, () => send(terms), endsMs - Date.now());
     } catch (error) {
-      throw failure(error);
+      throw toThrownError(error);
     }
     if (answer === 'unsent' || answer === 'unknown') {
-      isUnknown ||= answer === 'unknown';
-      if (Date.now() >= endsMs) throw failure(unavailable('redis: no answer'));
+      mayHaveCommitted ||= answer === 'unknown';
+      if (Date.now() >= endsMs) throw toThrownError(unavailable('redis: no answer'));
       await Bun.sleep(retryDelayMs);
       continue;
     }
-    // The answer also covers earlier attempts: Redis looks up the commit id first.
-    isUnknown = false;
+    // Redis looks up the commit ID first. If an earlier attempt had committed, this would be its answer.
+    mayHaveCommitted = false;
     if (answer.outcome === 'full') throw storeFull(answer);
     if (answer.outcome === 'too-many-plans') throw tooManyPlans(store);
-    // It is none of the common answers.
+    // All outcomes but the three in `Answer` are for the caller to interpret.
     if (answer.outcome !== 'too-late') return answer as Outcome;
-    // Redis has rejected the write because its deadline had passed. The clocks were measured again: retry.
+    // By Redis' clock, the deadline had passed. Our estimate of that clock may have been wrong, and `sendOnce` has
+    // measured it again. So convert the deadline again, and retry if there is time left.
     terms = toTerms(store, id, endsMs);
     if (Date.now() >= endsMs) throw unavailable('redis: too late');
     await Bun.sleep(retryDelayMs);
@@ -114,7 +117,7 @@ async function sendOnce(
   try {
     if (store.redis.status !== 'ready') await untilReady(store.redis, Math.max(leftMs, 1));
     isSent = true;
-    // Every other answer has an `outcome`, too.
+    // The cast omits the caller's own outcomes. That is safe here, because they also have an `outcome` property.
     const answer = (await send()) as Answer | { readonly error: string };
     if ('error' in answer) throw Object.assign(new Error(answer.error), { name: replyError });
     // Either the deadline has passed, or the clocks have changed.

@@ -8,7 +8,7 @@ export interface Caller {
   readonly org: string | undefined;
   readonly all: boolean;
   readonly isAnonymous?: boolean;
-  /** Whether its new IDs must begin with their organization. Handlers check that. */
+  /** Whether the IDs of new objects must begin with their organization. The handlers check this, not the commit. */
   readonly needsOrgPrefix?: boolean;
 }
 
@@ -18,7 +18,9 @@ export interface Write {
   /** The token's subject, which is stored with the change. */
   readonly actor: string;
   readonly statedByClient?: StatedByClient | undefined;
-  /** From `encodeFacts`. The commit adds `base`. */
+  /**
+   * Further details to store with the revision, from `encodeFacts`. Redis adds `base`, the plan's previous revision.
+   */
   readonly facts?: string | undefined;
   /** W3C traceparent of the request, which is stored with the change. */
   readonly trace: string;
@@ -45,15 +47,16 @@ interface Preconditions {
 }
 
 /**
- * Makes it safe to repeat a write (`Idempotency-Key`): the same one gets its first answer for a day. Another one with the
- * same key is rejected if it is a create. If it is a change, it is made, and replaces the one that the key stands for.
+ * Makes it safe to repeat a write (`Idempotency-Key`). For a day, the same request with the same key gets its first
+ * answer again. If a different request reuses the key, a create is rejected. A change is applied instead, and the key
+ * then stands for that change.
  */
 export interface Idempotency {
   /** Identifies the request among all requests to this store. */
   readonly key: string;
-  /** Distinguishes requests with the same key. */
+  /** A hash of the request's content, which tells a retry from a different request with the same key. */
   readonly fingerprint: string;
-  /** The organization, or a caller without one. Only its newest 100 000 keys are kept. */
+  /** The caller's organization, or the caller itself if it has none. Redis keeps each owner's newest 100,000 keys. */
   readonly owner: string;
 }
 
@@ -81,7 +84,7 @@ export type CommitOutcome =
       /** Whether this is the stored answer to an earlier request with the same idempotency key. */
       readonly replayed?: boolean;
     }
-  /** The stored plan is equal. */
+  /** The stored plan already has exactly this content, so it keeps its revision. */
   | { readonly outcome: 'unchanged'; readonly revision: string; readonly replayed?: boolean }
   | Plain<PlainOutcome>
   | { readonly outcome: 'precondition-failed'; readonly revision?: string }
@@ -143,11 +146,11 @@ export async function commit<Request extends CommitRequest>(
   const startedMs = performance.now();
   let outcome = 'failed';
   try {
-    const answer = await attempt(store, request, deadlineMs);
-    const isRepeated = request.operation === 'create' && answer.outcome === 'unchanged';
-    // The client gets 409 for both.
-    outcome = isRepeated ? 'already-exists' : answer.outcome;
-    // Each operation has only these outcomes.
+    const answer = await sendCommit(store, request, deadlineMs);
+    const isRepeatedCreate = request.operation === 'create' && answer.outcome === 'unchanged';
+    // Creating an existing plan is a 409 whether or not its content is the same, so the metric counts both alike.
+    outcome = isRepeatedCreate ? 'already-exists' : answer.outcome;
+    // The compiler cannot know that `commit.lua` gives each operation only the outcomes that `Outcomes` lists.
     return answer as OutcomeOf<Request>;
   } finally {
     store.meter?.recordCommit(outcome, (performance.now() - startedMs) / 1_000);
@@ -155,18 +158,24 @@ export async function commit<Request extends CommitRequest>(
   }
 }
 
-async function attempt(store: Store, request: CommitRequest, deadlineMs: number): Promise<CommitOutcome> {
+/**
+ * Sends a write to `functions/commit.lua`, and tells the cache about the new revision. On the way, `sendUntilAnswered`
+ * retries it after a lost connection, and `store.commits` (a `GroupCommit`) bundles it with concurrent writes.
+ */
+async function sendCommit(store: Store, request: CommitRequest, deadlineMs: number): Promise<CommitOutcome> {
   const endsMs = Date.now() + deadlineMs;
   const [body, objects] = 'body' in request ? [request.body, request.objects] : ['', []];
+  // Removing objects takes time in Redis, so even a small request can be a large commit if the stored plan is large.
   const removesObjects = request.operation !== 'create' && request.operation !== 'check';
   const storedObjects = removesObjects ? await countObjects(store, request.plan) : 0;
+  // The cache needs to know whether it was cleared while the commit was in flight, so note its count of clears now.
   const clears = store.cache?.clears ?? 0;
   const answer = await sendUntilAnswered<CommitOutcome>(store, {
     endsMs,
     advice: request.operation === 'check' ? undefined : adviceFor(request),
     send: (terms) =>
       store.commits.send({
-        // The body and the objects are separate arguments.
+        // The body and the object IDs travel beside the envelope, so that Lua does not have to decode them as JSON.
         envelope: JSON.stringify({
           ...request,
           body: undefined,
@@ -193,9 +202,10 @@ async function countObjects({ redis, names }: Store, plan: string): Promise<numb
 /** Returns what a caller can do about a write of unknown outcome. */
 function adviceFor(request: CommitRequest): string {
   if (request.idempotency !== undefined) return 'Retry with the same Idempotency-Key.';
-  // A repeated create or upsert is `unchanged`. A revision can only be deleted once.
-  const isOnce = request.operation === 'create' || 'upsert' in request;
+  // Some writes are safe to repeat even without a key. A second create or upsert finds the same plan and changes
+  // nothing, and a delete that names a revision cannot match it twice.
+  const createsOrUpserts = request.operation === 'create' || 'upsert' in request;
   const deletesRevision = request.operation === 'delete' && request.ifMatch !== '*';
-  if (isOnce || deletesRevision) return 'It is safe to retry; the write will not be applied twice.';
+  if (createsOrUpserts || deletesRevision) return 'It is safe to retry; the write will not be applied twice.';
   return 'Read the plan before you retry.';
 }

@@ -12,7 +12,7 @@ export interface Commit {
   readonly objects: readonly string[];
   /** Number of objects of the stored plan, which the commit may remove. */
   readonly storedObjects: number;
-  /** Whether it frees memory: then Redis runs it even without free memory. */
+  /** Whether the commit is a delete, which Redis must run even when it is out of memory. */
   readonly frees: boolean;
   /** The caller's organization. Organizations take turns with large commits. */
   readonly org: string;
@@ -22,13 +22,13 @@ export interface Commit {
 interface Waiting {
   readonly name: FunctionName;
   readonly args: readonly string[];
-  /** Its approximate cost in Redis, in bytes. */
+  /** An estimate of how long it blocks Redis, expressed as the number of bytes that take as long to store. */
   readonly cost: number;
   readonly resolve: (answer: unknown) => void;
   readonly reject: (error: unknown) => void;
 }
 
-/** What one call sends, all for the same function. */
+/** The commits that are sent in one `FCALL`. They all go to the same Redis function. */
 type Call = [Waiting, ...Waiting[]];
 
 /** Limits of one call, which blocks Redis for some milliseconds. */
@@ -52,7 +52,7 @@ export class GroupCommit {
   #small: Waiting[] = [];
   /** Number of unanswered calls with small commits. */
   #inFlight = 0;
-  /** By organization; the first one has the next turn. */
+  /** Each organization's queue of large commits. The organization that is first in the map has the next turn. */
   readonly #large = new Map<string, Waiting[]>();
   #isLargeInFlight = false;
 

@@ -116,6 +116,8 @@ const source = [...texts, ...registrations]
   .join('\n')
   .replaceAll('@format@', `${storeFormat}`)
   .replaceAll('@shared_format@', `${sharedFormat}`);
+// The library and its functions are named after a hash of the Lua text, including its comments. So during an upgrade,
+// two versions of Planbase can share one Redis, and each calls its own functions.
 const prefix = `planbase_${new Bun.CryptoHasher('sha256').update(source).digest('hex').slice(0, 16)}`;
 const library = `#!lua name=${prefix}\n${source.replaceAll('@prefix@', prefix)}`;
 
@@ -139,7 +141,8 @@ export async function call(
   ...args: (string | number)[]
 ): Promise<unknown> {
   const run = async () => {
-    // In this order, ioredis sends both together.
+    // Ask for the replicas' confirmation before making the call, so that ioredis sends both in one round trip. The
+    // barrier waits for the end of this turn of the event loop, so its `WAIT` still follows the call.
     const replicated = untilReplicated(redis);
     const [answer] = await Promise.all([
       redis.fcall(`${prefix}_${name}`, 1, names.state, ...args),

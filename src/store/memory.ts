@@ -25,7 +25,7 @@ export function refreshMemory(store: Store): Promise<void> {
   return store.memoryMeasured;
 }
 
-/** Returns whether only writes that free memory may be sent. */
+/** Returns whether Redis is so full that creates, and writes that make a plan larger, must be rejected. */
 export function isMemoryTight({ usedBytes, limitBytes }: Memory): boolean {
   return limitBytes > 0 && usedBytes > limitBytes * tightShare;
 }

@@ -15,11 +15,11 @@ type Report = Readonly<Record<string, string>>;
 
 /** What one Sentinel reports of the primary. */
 interface View {
-  /** Whether it is the Redis at the other end of the connection. */
+  /** Whether the primary that this Sentinel names is the Redis that we are connected to. */
   readonly isHere: boolean;
-  /** Whether it is up, and no failover has begun. */
+  /** Whether that primary is up, and no failover has begun. */
   readonly isUp: boolean;
-  /** Whether this Sentinel replaces it by another one. */
+  /** Whether this Sentinel is in the middle of replacing that primary with a replica. */
   readonly isFailingOver: boolean;
   readonly replicas: readonly Report[];
 }
@@ -69,20 +69,28 @@ export class Sentinels {
       }),
     );
     const isMajority = (some: readonly View[]) => some.length * 2 > this.#clients.length;
-    const isElsewhere = isMajority(views.filter(({ isUp, isHere }) => isUp && !isHere));
-    // This one may have been frozen, or be cut off from the Sentinels, and still answer.
-    if (isElsewhere && redis.status === 'ready' && redis.stream === stream) redis.disconnect(true);
+    const hasPrimaryMoved = isMajority(views.filter(({ isUp, isHere }) => isUp && !isHere));
+    // Most Sentinels name another primary. The former one may not know that, and still answer, if it was frozen or is
+    // cut off from them. Reconnecting leads to the new one.
+    if (hasPrimaryMoved && redis.status === 'ready' && redis.stream === stream) redis.disconnect(true);
     const agreeing = views.filter(({ isUp, isHere }) => isUp && isHere);
-    // A single Sentinel may already have begun a failover from here, or have finished one. It may also be the one that is
-    // too slow to say so.
-    const isBeingReplaced = views.some(({ isHere, isFailingOver }) => isHere === isFailingOver);
-    const isUnsure = [...this.#answeredMs.values()].some((ms) => ms < askedMs && askedMs - ms < deadAfterMs);
-    if (isMajority(agreeing) && !isBeingReplaced && !isUnsure) {
+    // The Sentinel that leads a failover knows of it before the others, so a single report that our primary is being
+    // replaced is enough.
+    const hasFailoverBegun = views.some(({ isHere, isFailingOver }) => isHere && isFailingOver);
+    // A Sentinel that names another primary, and is not replacing that one, may have just finished a failover.
+    const isFailoverDone = views.some(({ isHere, isFailingOver }) => !isHere && !isFailingOver);
+    // A Sentinel that answered a moment ago, but not this time, could be the one that is leading a failover.
+    const isLiveSentinelSilent = [...this.#answeredMs.values()].some(
+      (ms) => ms < askedMs && askedMs - ms < deadAfterMs,
+    );
+    if (isMajority(agreeing) && !hasFailoverBegun && !isFailoverDone && !isLiveSentinelSilent) {
       const replicas = agreeing.flatMap((view) => view.replicas);
       const candidates = replicas.filter(isCandidate);
-      // Replicas acknowledge once a second.
+      // The primary may have replicas that the Sentinels have not seen yet. Replicas acknowledge once a second, so a
+      // lag of 0 or 1 means that one is keeping up.
       const followers = (await redis.info('replication')).match(/state=online,offset=\d+,lag=[01]\b/g);
-      // Sentinels choose the candidate with the highest offset that they know.
+      // Sentinels promote the candidate with the highest offset that they know, so an empty one matters only if no
+      // candidate has data.
       const withData = countNames(candidates.filter((replica) => !isEmpty(replica)));
       const required = Math.max(withData, followers?.length ?? 0, Math.min(candidates.length, 1));
       this.#known = countNames(replicas);
@@ -99,7 +107,7 @@ export class Sentinels {
       client.call('SENTINEL', 'REPLICAS', this.#name),
     ]);
     const { flags = '', ip = '', port } = toReport(primary);
-    // The address may be a name.
+    // A Sentinel may report a host name in `ip`, so resolve it before comparing it with the socket's address.
     const isHere =
       'remotePort' in stream &&
       port === `${stream.remotePort}` &&
@@ -114,7 +122,7 @@ export class Sentinels {
 }
 
 const clientOptions = {
-  // Lists of names and values in turn.
+  // With RESP2, a report is a flat list of alternating names and values, which is what `toReport` reads.
   protocol: 2,
   enableReadyCheck: false,
   enableOfflineQueue: false,

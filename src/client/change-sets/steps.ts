@@ -28,7 +28,7 @@ export async function undoInSteps(
 ): Promise<readonly Fault[]> {
   const faults = ways.flatMap((way) => way.faults);
   if (faults.length > 0) return faults;
-  const present = new Map(ways.map(({ trail, stored }) => [trail.objectId, stored.plan]));
+  const currentPlans = new Map(ways.map(({ trail, stored }) => [trail.objectId, stored.plan]));
   const revisions = new Map(ways.map(({ trail, stored }) => [trail.objectId, stored.revision]));
   const toWrites = (versions: Versions) =>
     ways.flatMap(({ trail: { objectId, writes } }): Write[] => {
@@ -39,19 +39,20 @@ export async function undoInSteps(
     });
 
   const stops = ways.flatMap((way) => way.stops);
-  const steps = findSteps(present, stops);
+  const steps = findSteps(currentPlans, stops);
   const result = new Map(stops.map(({ objectId, plan }) => [objectId, plan]));
-  for (const [objectId, plan] of result) if (isSame(plan, present.get(objectId))) result.delete(objectId);
+  for (const [objectId, plan] of result)
+    if (isSame(plan, currentPlans.get(objectId))) result.delete(objectId);
   // An object is in nobody's way if one of the steps frees it.
-  const remains = ({ owner = '' }: Fault) => steps === undefined || !present.has(owner);
-  const growth = countPlans(new Map([...present, ...result])) - countPlans(present);
+  const remains = ({ owner = '' }: Fault) => steps === undefined || !currentPlans.has(owner);
+  const growth = countPlans(new Map([...currentPlans, ...result])) - countPlans(currentPlans);
   for await (const answer of transactInParts(send, toWrites(result), { ...terms, isDryRun: true }))
     if (!answer.isFull || growth > terms.room) faults.push(...answer.faults.filter(remains));
   if (faults.length > 0) return faults;
 
   for (const step of steps ?? [result]) {
     if (terms.isDryRun) {
-      await record([...step].map(([objectId, plan]) => predict(objectId, present.get(objectId), plan)));
+      await record([...step].map(([objectId, plan]) => predict(objectId, currentPlans.get(objectId), plan)));
       continue;
     }
     for await (const answer of transactInParts(send, toWrites(step), terms)) {

@@ -46,11 +46,14 @@ const retireAfterMs = 3_600_000;
 const maxBackoffMs = 2_000;
 /** Maximum number of pending plans with which an organization may use the quick lane. */
 const maxQuickPending = 1_000;
-/** The same limit in bytes, assuming that they are as large as the announced plan. */
+/** Maximum total size of those pending plans, estimated as if each were as large as the announced plan. */
 const maxQuickPendingBytes = 524_288;
 /** The bulk lane is first in, first out. It counts as congested if other organizations have more pending plans than this. */
 const maxPlansAhead = 100;
-/** A backlog of up to this size, one batch by default, passes a congested bulk lane. */
+/**
+ * While the bulk lane is congested, an organization may use the quick lane with up to this many pending bytes, so that
+ * it does not wait behind somebody else's import. By default, a consumer's batch holds this much.
+ */
 const maxPassingBytes = 8_388_608;
 /** Maximum total size of the bodies of the plans in one message. A larger plan gets a message of its own. */
 const maxBatchBytes = 1_048_576;
@@ -78,14 +81,15 @@ export interface RelayDeps extends StallDeps {
 /** Runs until the signal is aborted, then returns when no change is in flight. */
 export async function relay(deps: RelayDeps, signal: AbortSignal): Promise<void> {
   const { store, blocking, name, relaying } = deps;
-  const pause = new StallReporter(deps, 'relay');
+  const stallReporter = new StallReporter(deps, 'relay');
   let maintenanceDueMs = 0;
   let failures = 0;
   let inFlight: Change[] = [];
   while (!signal.aborted) {
     try {
       if (performance.now() >= maintenanceDueMs) {
-        // After a failure, Redis may have lost its data, and the group with it.
+        // The due time is 0 at the start and after a failure. In both cases the consumer group may be missing, because
+        // Redis may be new, or may have lost its data.
         if (maintenanceDueMs === 0) {
           await failpoint('relay.group', () => ensureGroup(store));
           await failpoint('relay.retire', () => removeIdleRelays(store, retireAfterMs));
@@ -93,7 +97,8 @@ export async function relay(deps: RelayDeps, signal: AbortSignal): Promise<void>
         relaying.recordTrimmed(
           await failpoint('trim', () => trim(store, deps.streamKeepMs, deps.streamBytes)),
         );
-        // While the broker is unreachable, this relay holds its own changes for too long, too.
+        // Take over abandoned changes only when none are in flight. While the broker is unreachable, this relay's own
+        // changes look abandoned, too.
         if (inFlight.length === 0) {
           inFlight = await failpoint('relay.takeOver', () =>
             takeOver(store, name, maxChanges, deps.takeOverAfterMs),
@@ -111,16 +116,16 @@ export async function relay(deps: RelayDeps, signal: AbortSignal): Promise<void>
       inFlight = failed;
       if (error !== undefined) throw error;
       failures = 0;
-      pause.end();
+      stallReporter.end();
       if (isGathering) await delay(Math.max(readMs + gatherMs - performance.now(), 0), signal);
     } catch (error) {
       maintenanceDueMs = 0;
       failures++;
-      pause.begin(toReason(error));
+      stallReporter.begin(toReason(error));
       await delay(backoffMs(failures, maxBackoffMs), signal);
     }
   }
-  await pause.end();
+  await stallReporter.end();
 }
 
 /** Announces changes. Returns those that failed, and the first error. */
@@ -169,11 +174,11 @@ export function groupBatches(changes: readonly Change[], { total, byOrg }: Backl
     return fits && pending <= maxQuickPending ? 'quick' : 'bulk';
   };
   return [...Map.groupBy(changes, toLane)].flatMap(([lane, ofLane]) =>
-    split(ofLane).map((batch) => ({ lane, changes: batch })),
+    splitIntoMessages(ofLane).map((batch) => ({ lane, changes: batch })),
   );
 }
 
-function split(changes: readonly Change[]): Change[][] {
+function splitIntoMessages(changes: readonly Change[]): Change[][] {
   const batches: Change[][] = [];
   let batch: Change[] = [];
   let bytes = 0;

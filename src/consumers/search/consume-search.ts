@@ -13,8 +13,8 @@ export async function consume(deps: BatchLoopDeps & SubscribeDeps, signal: Abort
 }
 
 /**
- * Writes claimed plans in the same way, without the broker. They are treated like the bulk lane: while small changes are
- * announced, these get half of the time.
+ * Indexes the plans that this consumer claims directly from Redis, without RabbitMQ. They run through the same loop as
+ * the bulk lane, so they take only half of the time while the quick lane is in use.
  */
 export async function consumeClaims(
   deps: StallDeps & Omit<BatchLoopDeps, 'lanePauses'>,
@@ -25,7 +25,7 @@ export async function consumeClaims(
   const buffers = { ...deps.buffers, bulk: claims };
   const lanePauses = { quick: pause, bulk: pause };
   await runLoop({ ...deps, buffers, lanePauses }, 'bulk', signal);
-  // Otherwise, the claims expire.
+  // Giving the claims back lets another consumer take them at once. If that fails, they expire by themselves.
   await claims.giveBack().catch(() => {});
 }
 

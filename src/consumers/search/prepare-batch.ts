@@ -64,22 +64,24 @@ export async function prepare(
   requests: readonly PresentRequest[],
   maxBytes: number,
 ): Promise<PreparedBatch> {
-  const present = await failpoint('consumer.read', () => readPresent(deps.store, requests, maxBytes));
-  const read = present.filter((snapshot) => snapshot !== undefined);
-  const mappingsByGeneration = await readMappings(deps, read);
-  const found = await findDocumentsToRepair(deps, read);
+  const snapshots = await failpoint('consumer.read', () => readPresent(deps.store, requests, maxBytes));
+  // A snapshot is undefined if the index already has the plan's current revision.
+  const snapshotsToWrite = snapshots.filter((snapshot) => snapshot !== undefined);
+  const mappingsByGeneration = await readMappings(deps, snapshotsToWrite);
+  const found = await findDocumentsToRepair(deps, snapshotsToWrite);
   const claims = new Map(requests.map(({ plan, claim }) => [plan, claim]));
   const prepared: Prepared[] = [];
-  const unread = new Set(requests.slice(present.length).map(({ plan }) => plan));
+  const unread = new Set(requests.slice(snapshots.length).map(({ plan }) => plan));
   let bytes = 0;
   let bulkBytes = 0;
-  for (const snapshot of read) {
+  for (const snapshot of snapshotsToWrite) {
     const documents = found.get(snapshot.plan) ?? noDocuments;
     const conflicts = findVersionConflicts(snapshot, documents);
     const outcome = conflicts.length > 0 ? await rewriteAbove(deps.store, snapshot, conflicts) : undefined;
-    // Do not leave the plan to the message of its new revision: unlike a redelivered message, a first one does not
-    // delete all removed objects.
+    // The plan has changed since it was read, so read it again in a later batch. Its new revision has a message of its
+    // own, but that is not enough: a first delivery, unlike a redelivery, does not delete all removed objects.
     if (outcome === 'changed') unread.add(snapshot.plan);
+    // Both `changed` and `rewritten` mean that Redis has a newer revision, so this snapshot is not worth writing.
     if (typeof outcome === 'string') continue;
     const encoded = encodeSteps(stepsFor(snapshot, documents, mappingsByGeneration));
     if (prepared.length > 0 && bulkBytes + encoded.body.length > maxInflation * maxBytes) {
@@ -109,7 +111,7 @@ async function readMappings(
   const newest = new Set(snapshots.map(newestGeneration));
   const all = new Set(snapshots.flatMap(targetGenerations));
   return failpoint('consumer.mappings', async () => {
-    // Redis is new, or has lost its data: the index reconciler is about to create one.
+    // Redis names no index if it is new or has lost its data. The index reconciler is about to create one.
     if (newest.has('')) throw new Error('there is no live index yet');
     for (const index of newest) await mappings.requireMatch(index);
     const mappingsByGeneration = new Map<string, GenerationMapping>();
@@ -123,6 +125,7 @@ async function findDocumentsToRepair(
   { search }: BatchDeps,
   snapshots: readonly PlanSnapshot[],
 ): Promise<ReadonlyMap<string, FoundDocuments>> {
+  // A snapshot has a token only if a repair of its plan was requested.
   const repairs = snapshots.filter(({ token }) => token !== '');
   const byPlan = new Map<string, Map<string, readonly Found[]>>(repairs.map(({ plan }) => [plan, new Map()]));
   for (const index of new Set(repairs.flatMap(targetGenerations))) {

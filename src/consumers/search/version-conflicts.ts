@@ -4,9 +4,9 @@ import type { Store } from '../../store/connection.ts';
 import { type PlanSnapshot, touch } from '../../store/indexing/projection.ts';
 
 /**
- * Maximum lead of a document's version over the clock. Revisions are microseconds of the clock, and plans are overdue by
- * their age, so no revision may be far in the future. Versions that Redis assigned before it was restored from a
- * backup are below this limit.
+ * How far a document's version may be ahead of the clock for a plan to still be rewritten above it. A revision is a
+ * time in microseconds, from which Planbase tells whether a plan is overdue, so no revision may lie far in the future.
+ * The versions that Redis assigned before it was restored from a backup are within this limit.
  */
 const maxAheadUs = 600_000_000;
 
@@ -46,7 +46,7 @@ export async function rewriteAbove(
   return (await failpoint('consumer.touch', () => touch(store, read, version))) ? 'rewritten' : 'changed';
 }
 
-/** Returns the documents that a repair found above the plan's horizon, in any generation. */
+/** Returns the documents that a repair found, in any generation, with a version too high for it to delete them. */
 export function findVersionConflicts(
   { horizon }: Pick<PlanSnapshot, 'horizon'>,
   found: FoundDocuments,

@@ -13,8 +13,9 @@ import { type BatchDeps, type Prepared, prepare } from './prepare-batch.ts';
 import { rewriteAbove, type VersionConflict } from './version-conflicts.ts';
 
 /**
- * Maximum time between reading plans and sending them; with repairs, which first refresh and search every index, it is
- * longer. Both are far below `index.gc_deletes`.
+ * Maximum time between reading plans and sending them. Elasticsearch remembers a delete only for `index.gc_deletes`,
+ * and an outdated write that arrives after that would bring the document back. Both limits are far below that time.
+ * Repairs get longer, because they first refresh and search every index.
  */
 const maxAgeMs = 3_000;
 const maxRepairAgeMs = 60_000;
@@ -73,8 +74,8 @@ export async function writeBatch(
   const startedMs = performance.now();
   const results = await failpoint('consumer.bulk', () => sendBulk(deps, steps, isRefreshing));
   recordSpans('search.bulk', plans, startedMs);
-  const { written, ...others } = await conclude(deps, prepared, results);
-  return { written: report(deps, written, groups, readAtMs), ...others, unread, used };
+  const { written, ...others } = await settlePlans(deps, prepared, results);
+  return { written: logAndAddTimings(deps, written, groups, readAtMs), ...others, unread, used };
 }
 
 /**
@@ -85,14 +86,14 @@ export async function refreshAndMark(
   { store, search, searching, claims }: WriteDeps,
   written: readonly WrittenPlan[],
 ): Promise<void> {
-  const hidden = written.filter(({ isVisible }) => !isVisible);
+  const notYetVisible = written.filter(({ isVisible }) => !isVisible);
   const startedMs = performance.now();
-  for (const index of new Set(hidden.flatMap(targetGenerations))) {
+  for (const index of new Set(notYetVisible.flatMap(targetGenerations))) {
     await failpoint('consumer.refresh', () => refresh(search, index));
   }
   const refreshedMs = performance.now();
   const results = await failpoint('consumer.mark', () => mark(store, written));
-  recordSpans('search.refresh', hidden, startedMs, refreshedMs);
+  recordSpans('search.refresh', notYetVisible, startedMs, refreshedMs);
   recordSpans('search.mark', written, refreshedMs);
   searching.recordMarks(results);
   searching.recordBackfilled(written.filter(({ claim }) => claim !== undefined).length);
@@ -100,7 +101,7 @@ export async function refreshAndMark(
 }
 
 /** Logs the written plans, and adds when each was delivered and indexed. */
-function report(
+function logAndAddTimings(
   { logger }: WriteDeps,
   written: readonly WrittenPlan[],
   groups: readonly DeliveryGroup[],
@@ -126,7 +127,7 @@ function report(
  * Derives the result of each plan from the results of its steps. Resolves version conflicts, and marks rejected plans
  * as failed in Redis.
  */
-async function conclude(
+async function settlePlans(
   { store, logger }: BatchDeps,
   prepared: readonly Prepared[],
   results: readonly StepResult[],
@@ -147,6 +148,7 @@ async function conclude(
       isTooLarge ||= errors.some((error) => error instanceof BulkOverloadError);
       continue;
     }
+    // For each index that rejects the plan, this holds the reason. Only a rejection by the live index fails the plan.
     const reasons = new Map(rejection && [[rejection.index, rejection.reason]]);
     const conflicts: VersionConflict[] = [];
     for (const [position, { action, index, id }] of targets.entries()) {
@@ -192,6 +194,7 @@ function toStaleBatch(
 ): Written {
   const plans = prepared.map(({ snapshot }) => snapshot.plan);
   const batch = { written: [], rejected: new Map(), isTooLarge: true, used };
+  // Several plans are read again in a smaller batch. A batch of one cannot shrink, so it is retried with backoff.
   if (plans.length > 1) return { ...batch, unfinished: new Map(), unread: new Set([...plans, ...unread]) };
   const reason = 'the batch grew old before it was sent';
   return { ...batch, unfinished: new Map(plans.map((plan) => [plan, reason])), unread };

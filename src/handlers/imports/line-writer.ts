@@ -138,9 +138,9 @@ export class LineWriter {
       const outcome = await this.#send(replace);
       if (outcome.outcome !== 'precondition-failed') return answerTo(number, document, principal, outcome);
       // The line itself may have changed the plan, if it is sent again.
-      const present = await readPlan(context.store, author.caller, plan);
-      const isSame = present !== undefined && present.body === document.body;
-      const found = isSame ? ({ outcome: 'unchanged', revision: present.revision } as const) : outcome;
+      const current = await readPlan(context.store, author.caller, plan);
+      const isSame = current !== undefined && current.body === document.body;
+      const found = isSame ? ({ outcome: 'unchanged', revision: current.revision } as const) : outcome;
       return answerTo(number, document, principal, found);
     } catch (error) {
       if (error instanceof Failure && error.code === 'too-many-plans')

@@ -9,7 +9,11 @@ import { checkReservedIds } from '../reserved-ids.ts';
 import { entityTag } from '../revision-names.ts';
 import { toIdempotency, toWrite } from '../writes.ts';
 
-/** `POST /v1/plans` */
+/**
+ * `POST /v1/plans`. The route has already checked the token, and validated the body against the schema. This handler
+ * checks what a schema cannot express, commits the plan to Redis, and turns the outcome into a response. Indexing
+ * happens later, starting in `src/consumers/relay/relay.ts`.
+ */
 export const createPlan: Handlers<Context>['createPlan'] = async (request, context) => {
   const { body: plan, headers, query, principal } = request;
   const preferences = parsePreferences(headers.prefer);
@@ -18,9 +22,10 @@ export const createPlan: Handlers<Context>['createPlan'] = async (request, conte
   if (isLongerThan(context.bodyBytes, document.body)) return bodyTooLarge(context.bodyBytes);
 
   const caller = toCaller(context, principal);
-  const reserved = await checkReservedIds(context.store, caller, plan.objectId, document);
-  if (reserved !== undefined) return reserved;
+  const reservedIdProblem = await checkReservedIds(context.store, caller, plan.objectId, document);
+  if (reservedIdProblem !== undefined) return reservedIdProblem;
   if (query.isDryRun) {
+    // The commit normally checks the organization, but a dry run never gets that far.
     if (!caller.all && caller.org !== document.org) return foreignOrg(principal, document.org);
     return { status: 200, headers: {}, body: new Json(document.body) };
   }
@@ -40,13 +45,13 @@ export const createPlan: Handlers<Context>['createPlan'] = async (request, conte
   switch (outcome.outcome) {
     case 'committed': {
       const { revision } = outcome;
-      const created = {
+      const responseHeaders = {
         location: `/v1/plans/${encodeURIComponent(plan.objectId)}`,
         etag: entityTag(revision),
         ...(await waitUntilSearchable(context, request, { plan: plan.objectId, ...outcome, preferences })),
       };
-      if (!hasBody(request, preferences)) return { status: 204, headers: created };
-      return { status: 201, headers: created, body: new Json(document.body) };
+      if (!hasBody(request, preferences)) return { status: 204, headers: responseHeaders };
+      return { status: 201, headers: responseHeaders, body: new Json(document.body) };
     }
     case 'unchanged':
       return problem('already-exists', {

@@ -77,12 +77,12 @@ function answerWith(
 ) {
   if (plan === undefined) return notFound();
   counts.cacheRead(plan.status);
-  const present = {
+  const headersWithoutAge = {
     etag: entityTag(plan.revision),
     'cache-control': 'private, no-cache',
     'cache-status': plan.status,
   } as const;
-  const fields = plan.ageS === undefined ? present : { ...present, age: plan.ageS };
+  const fields = plan.ageS === undefined ? headersWithoutAge : { ...headersWithoutAge, age: plan.ageS };
   switch (evaluate(headers, plan.revision)) {
     case 'failed':
       return preconditionFailed(plan.revision);

@@ -29,8 +29,13 @@ export const replacePlan: Handlers<Context>['replacePlan'] = async (request, con
   const errors = [...pathFaults(plan, objectId), ...faults];
   if (errors.length > 0) return invalidTree(errors);
   if (isLongerThan(context.bodyBytes, document.body)) return bodyTooLarge(context.bodyBytes);
-  const reserved = await checkReservedIds(context.store, toCaller(context, principal), objectId, document);
-  if (reserved !== undefined) return reserved;
+  const reservedIdProblem = await checkReservedIds(
+    context.store,
+    toCaller(context, principal),
+    objectId,
+    document,
+  );
+  if (reservedIdProblem !== undefined) return reservedIdProblem;
 
   const outcome = await commit(
     context.store,
@@ -46,13 +51,13 @@ export const replacePlan: Handlers<Context>['replacePlan'] = async (request, con
     case 'committed':
     case 'unchanged': {
       const { revision } = outcome;
-      const written = {
+      const responseHeaders = {
         etag: entityTag(revision),
         ...(await waitUntilSearchable(context, request, { plan: objectId, ...outcome, preferences })),
       };
-      if (!hasBody(request, preferences)) return { status: 204, headers: written };
+      if (!hasBody(request, preferences)) return { status: 204, headers: responseHeaders };
       const created = outcome.outcome === 'committed' && outcome.created === true;
-      return { status: created ? 201 : 200, headers: written, body: new Json(document.body) };
+      return { status: created ? 201 : 200, headers: responseHeaders, body: new Json(document.body) };
     }
     case 'not-found':
       return problem('not-found', {

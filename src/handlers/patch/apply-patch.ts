@@ -32,11 +32,11 @@ interface Terms {
  *
  * @throws {PatchError} if an operation of a JSON Patch fails
  */
-export function applyPatch(body: Body, present: StoredPlan, terms: Terms) {
+export function applyPatch(body: Body, current: StoredPlan, terms: Terms) {
   const { rules, caller, maxBytes, strict, advice } = terms;
   let result: JsonValue;
   try {
-    result = apply(body, present.body, terms);
+    result = apply(body, current.body, terms);
   } catch (error) {
     if (error instanceof JsonLimitError) {
       return {
@@ -50,15 +50,15 @@ export function applyPatch(body: Body, present: StoredPlan, terms: Terms) {
     }
     throw error;
   }
-  const changed = toResult(result, present, maxBytes, strict, (plan) => {
-    if (plan.benefits !== undefined) rules.dropOutdatedTexts(JSON.parse(present.body), plan);
+  const changed = toResult(result, current, maxBytes, strict, (plan) => {
+    if (plan.benefits !== undefined) rules.dropOutdatedTexts(JSON.parse(current.body), plan);
   });
   if (!('refused' in changed)) {
-    const refused = refuseReservedIds(caller, changed, present);
+    const refused = refuseReservedIds(caller, changed, current);
     return refused === undefined ? changed : { refused };
   }
   const { detail, errors = [] } = changed.refused.body;
-  const added = body.type === 'application/json' ? additions(present.body, result, errors) : [];
+  const added = body.type === 'application/json' ? additions(current.body, result, errors) : [];
   return {
     refused: problem('invalid-result', {
       detail: `${detail}${adviceOn(body.type, errors, advice.toRemove)}`,

@@ -38,20 +38,20 @@ function mergeObject({ object, depth }: Found, parts: JsonObject, merging: Mergi
   const { known } = merging;
   const inner = depth + 1;
   for (const [name, part] of Object.entries(parts)) {
-    const present = member(object, name);
+    const existing = member(object, name);
     if (Array.isArray(part)) {
-      const list = Array.isArray(present) ? present : [];
-      if (present !== list && present !== undefined) forget(present, known);
+      const list = Array.isArray(existing) ? existing : [];
+      if (existing !== list && existing !== undefined) forget(existing, known);
       for (const item of part) mergeItem(list, inner + 1, item, merging);
       setMember(object, name, list);
       continue;
     }
     const found = find(part, known);
     if (found !== undefined) mergeObject(found, part as JsonObject, merging);
-    else if (isObject(part) && isObject(present) && readText(part, 'objectId') === undefined) {
-      mergeObject({ object: present, depth: inner }, part, merging);
+    else if (isObject(part) && isObject(existing) && readText(part, 'objectId') === undefined) {
+      mergeObject({ object: existing, depth: inner }, part, merging);
     } else {
-      if (present !== undefined) forget(present, known);
+      if (existing !== undefined) forget(existing, known);
       setMember(object, name, addition(part, inner, known));
     }
   }
@@ -67,13 +67,13 @@ function mergeItem(list: Json[], depth: number, item: Json, merging: Merging): v
   const items = listed.get(list) ?? new Map(list.map((each) => [keyOf(each), each]));
   listed.set(list, items);
   const key = keyOf(item);
-  const present = items.get(key);
-  if (present === undefined) {
+  const existing = items.get(key);
+  if (existing === undefined) {
     const added = addition(item, depth, known);
     items.set(key, added);
     list.push(added);
-  } else if (isObject(present) && isObject(item) && readIdentity(item) !== undefined) {
-    if (!isRepeated(item, list)) mergeObject({ object: present, depth }, item, merging);
+  } else if (isObject(existing) && isObject(item) && readIdentity(item) !== undefined) {
+    if (!isRepeated(item, list)) mergeObject({ object: existing, depth }, item, merging);
   }
 }
 

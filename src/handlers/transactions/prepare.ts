@@ -51,29 +51,29 @@ export async function prepareWrites(
   for (const [index, write] of writes.entries()) {
     await nextTurn(signal);
     const { action, objectId } = write;
-    const present =
+    const current =
       readsPlan(write) || updatesBenchmark ? await readPlan(context.store, caller, objectId) : undefined;
     let result: TransactionWrite | Refusal;
     if (action !== 'patch' && write.patch !== undefined)
       result = invalidPatch('Only a `patch` can have a patch.');
     else if (action === 'put') result = await preparePut(preparation, write);
     else if (write.plan !== undefined) result = invalid('plan', 'Only a `put` can have a plan.');
-    else if (action === 'patch') result = preparePatch(preparation, write, present);
+    else if (action === 'patch') result = preparePatch(preparation, write, current);
     else if (action === 'delete')
       result = { operation: 'delete', plan: objectId, ifMatch: [`${write.revision}`] };
-    else result = await prepareUndo(preparation, write, present);
+    else result = await prepareUndo(preparation, write, current);
     if (!('refused' in result)) result = { ...result, facts: encodeFacts({ marks: write.marks }) };
     const document = 'refused' in result ? undefined : result.document;
     const repeated = claimIds(users, document?.objects ?? [objectId], index);
     results.push(repeated ?? result);
 
-    bytes += Math.max(document?.body.length ?? 0, present?.body.length ?? 0);
+    bytes += Math.max(document?.body.length ?? 0, current?.body.length ?? 0);
     if (index > 0 && (bytes > transactionLimits.bytes || users.size > transactionLimits.objects))
       throw transactionTooLarge();
     holdPlans(reservation, document?.body.length ?? 0);
     if (updatesBenchmark && !('refused' in result) && result.operation !== 'check') {
       const after = write.plan ?? (document && JSON.parse(document.body));
-      const before = present && JSON.parse(present.body);
+      const before = current && JSON.parse(current.body);
       moves.push(...context.insurance.writeRules.listMarketMoves(objectId, before, after));
     }
   }
@@ -114,38 +114,38 @@ const usePut = 'send the whole plan with the action `put`';
 function preparePatch(
   { context, caller, strict }: Preparation,
   { objectId, revision, patch }: RequestedWrite,
-  present: StoredPlan | undefined,
+  current: StoredPlan | undefined,
 ): TransactionWrite | Refusal {
   if (patch === undefined) return invalidPatch('A `patch` needs a partial plan in `patch`.');
-  if (present === undefined) return missing();
+  if (current === undefined) return missing();
   // A patch that is right for its revision may make no sense for another.
-  if (present.revision !== `${revision}`) return outdated(present.revision);
+  if (current.revision !== `${revision}`) return outdated(current.revision);
   const advice = { toReplaceRates: usePut, toRemove: usePut };
   const terms = { rules: context.insurance.writeRules, caller, maxBytes: context.bodyBytes, strict, advice };
-  const document = applyPatch({ type: 'application/json', value: patch }, present, terms);
+  const document = applyPatch({ type: 'application/json', value: patch }, current, terms);
   if ('refused' in document) return { ...document, isInPatch: true };
-  return { operation: 'patch', plan: objectId, document, ifMatch: [present.revision] };
+  return { operation: 'patch', plan: objectId, document, ifMatch: [current.revision] };
 }
 
 async function prepareUndo(
   { context, caller, strict, signal }: Preparation,
   { objectId: plan, revision }: RequestedWrite,
-  present: StoredPlan | undefined,
+  current: StoredPlan | undefined,
 ): Promise<TransactionWrite | Refusal> {
   const undone = await findRevision(context, caller, plan, revision);
   if (undone === undefined) return { refused: noSuchRevision() };
-  const base = present?.revision ?? '0';
+  const base = current?.revision ?? '0';
   const found = await findBase(context, caller, undone, signal);
   if ('refused' in found) return found;
   const isCreation = found.base === undefined;
   const before = found.base?.body;
-  const isUndone = present === undefined ? isCreation : present.body === before;
+  const isUndone = current === undefined ? isCreation : current.body === before;
   if (isUndone) return { operation: 'check', plan, base };
   if (isCreation) {
-    if (present?.body === undone.body) return { operation: 'delete', plan, base, ifMatch: '*' };
+    if (current?.body === undone.body) return { operation: 'delete', plan, base, ifMatch: '*' };
     return conflict(obstacles.edited);
   }
-  const document = reverse(undone, before, present, { maxBytes: context.bodyBytes, strict });
+  const document = reverse(undone, before, current, { maxBytes: context.bodyBytes, strict });
   if ('refused' in document) return document;
-  return { operation: present === undefined ? 'create' : 'patch', plan, base, document, ifMatch: '*' };
+  return { operation: current === undefined ? 'create' : 'patch', plan, base, document, ifMatch: '*' };
 }

@@ -6,6 +6,9 @@
 -- owner.
 --
 -- The cost of a commit depends on the number of changed objects, not on the size of the plan.
+--
+-- Start reading at `api.commit`, near the end. For each write, `at_most_once` recognizes a retry, `decide` runs the
+-- checks, and `write` stores the plan and appends the change to the stream.
 
 local restore_revision
 -- The phases of a commit, which a transaction runs for several plans.
@@ -14,7 +17,8 @@ local phases
 do
   -- Age after which a commit forgets the removal of an object. The sweeper may do so earlier.
   local KEEP_LEAVING_US = 900 * 1000000
-  -- Maximum number of objects that are leaving a plan. More would block Redis for too long, and make large bulks.
+  -- An object is "leaving" if it was removed from its plan, but may still be in the search index. This is the most that
+  -- one plan may have. More would block Redis for too long, and make the bulk requests that delete them large.
   local MAX_LEAVING = 10000
   -- Number of old removals that one commit forgets. It forgets more only to stay below MAX_LEAVING.
   local MAX_PRUNED = 500
@@ -105,7 +109,7 @@ do
     return values
   end
 
-  -- The fields of a plan that a write needs.
+  -- Returns the fields of a plan that a write needs. A deleted plan can still have a revision, but is not `living`.
   local function read_plan(plan)
     local fields = redis.call('HMGET', plan_key(plan), 'revision', 'org', 'objects', 'count', 'checksum', 'searchable')
     return { revision = fields[1], org = fields[2], objects = text(fields[3]), living = fields[4] ~= false,
@@ -125,7 +129,8 @@ do
     end
   end
 
-  -- Gives the body of a plan that is about to get another one a key of its own, if the stream still has its change.
+  -- A large body is not copied into the stream, whose readers take it from the plan instead. So before it is
+  -- overwritten, save it under a key of its own, if the stream still has the change that wrote it.
   local function keep_body(key, before)
     local body = before.body or redis.call('HGET', key, 'body')
     if #body > MAX_INLINE_BYTES and entry_of(before.revision) then redis.call('SET', body_key(before.revision), body) end
@@ -156,6 +161,8 @@ do
     reserve(gone, before.org, now)
     in_chunks('HSET', OBJECTS, with_owner(added, plan))
 
+    -- Each bucket of plans has a count of objects and a sum of checksums, which are compared with the index to find
+    -- drift.
     local bucket = bucket_of(plan)
     local checksum = checksum_of(plan, revision)
     if change.count ~= before.count then
@@ -284,7 +291,7 @@ do
     local refused = check_preconditions(request, before.revision)
     if refused then return refused end
     if request.base and request.base ~= before.revision then return { outcome = 'base-changed' } end
-    -- The result of the patch was invalid, which is reported only if the preconditions hold.
+    -- The API sends a `check` when it has refused a change. It reports its reason only if the preconditions hold.
     if request.operation == 'check' then return { outcome = 'checked' } end
     if not visible_to(request.caller, request.org) then return { outcome = 'foreign-org' } end
     if request.org ~= before.org then return { outcome = 'org-changed' } end
@@ -294,8 +301,8 @@ do
     request.growth = #body - #current
   end
 
-  -- Returns the outcome, unless the plan is to be written. Then the request has its final `operation` and `org`, and the
-  -- `growth` of its body.
+  -- Returns the outcome if the write is refused or changes nothing. Otherwise returns nil, and leaves in the request
+  -- its final `operation` and `org`, and the `growth` of its body in bytes.
   local function check_plan(request)
     local body, before = request.body, request.before
     local visible = before.living and visible_to(request.caller, before.org)
@@ -308,7 +315,8 @@ do
         request.operation, request.growth = 'create', #body
         return nil
       end
-      -- The same result as for any other objectId of another organisation.
+      -- The plan belongs to another organization. Answer as for any ID that is taken, so as not to reveal that it is a
+      -- plan.
       if not visible then
         local _, added = difference('', request.objects)
         return { outcome = 'object-owned', clashes = find_clashes(request, added) }
@@ -322,7 +330,7 @@ do
     return check_preconditions(request, before.revision)
   end
 
-  -- Checks one write, and makes it if nothing speaks against that. Returns the outcome.
+  -- Checks one write, and applies it if all checks pass. Returns the outcome.
   local function decide(request, state)
     local before = read_plan(request.plan)
     request.before = before
@@ -337,8 +345,8 @@ do
     return ROOT .. 'idempotency:' .. owner .. ':' .. key
   end
 
-  -- Returns the answer to the same request from the stored value of its idempotency key; nil if there is none. For
-  -- another request, a key that a create or a transaction has used is rejected, and that of a change is ignored.
+  -- Returns the first answer again if the idempotency key was stored for this same request. If it was stored for a
+  -- different one, a create or a transaction is rejected. In all other cases this returns nil, and the request runs.
   local function replay(stored, request)
     if not stored then return nil end
     local first = cjson.decode(stored)
@@ -380,8 +388,8 @@ do
     -- Check the commit id even for a first attempt, which may arrive after its own retry if its connection was lost.
     local done, first, former = unpack(redis.call('MGET', unpack(keys)))
     if done then return done end
-    -- Do not replay the result to a caller that may no longer write for the organisation. The keys of changes are other
-    -- ones then.
+    -- Do not replay a create to a caller that may no longer write for the organization. Changes need no such check,
+    -- because the caller's rights are part of their keys (see `toChange` in src/handlers/writes.ts).
     local may_replay = idempotency and (request.operation ~= 'create' or visible_to(request.caller, request.org))
     local earlier = may_replay and replay(first or former, request)
     if earlier then return earlier end
@@ -391,7 +399,7 @@ do
     local answer = cjson.encode(decided)
     local has_committed = decided.outcome == 'committed'
     if has_committed then redis.call('SET', done_key, answer, 'EX', 60) end
-    -- A create with an equal plan is a rejection.
+    -- Only successes are stored. `unchanged` is a success for a change, but a create answers it with 409.
     if idempotency and (has_committed or decided.outcome == 'unchanged' and request.operation ~= 'create') then
       keep_answer(idempotency, decided, now)
     end
@@ -473,7 +481,7 @@ do
     if (tonumber(newest) or 0) >= change.revision then return end
     local gone, added = difference(before.objects, change.objects)
     in_chunks('HDEL', OBJECTS, gone)
-    -- A number follows the last one and the clock.
+    -- `write` picks a revision from `above` and the time. These values make it pick the one that the backup has.
     change.above, change.now = change.revision - 1, change.at * 1000
     change.is_restored = true
     write(change, before, change.is_trimmed and {} or state, {}, added)

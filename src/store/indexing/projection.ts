@@ -69,7 +69,7 @@ export async function readPresent(
       | ''
     )[];
     const page = answer.map((row, index) =>
-      row === '' ? undefined : toPresent(wanted[index]?.plan ?? '', row),
+      row === '' ? undefined : toSnapshot(wanted[index]?.plan ?? '', row),
     );
     read.push(...page);
     for (const found of page) if (found) leftBytes -= found.bytes + 64 * Object.keys(found.leaving).length;
@@ -84,7 +84,7 @@ export async function readPresent(
 /** The third value lists objects and the revisions that removed them, in turn. */
 type PresentRow = readonly [string, string, readonly string[], ...string[]];
 
-function toPresent(plan: string, [revision, body, leaving, ...rest]: PresentRow): PlanSnapshot {
+function toSnapshot(plan: string, [revision, body, leaving, ...rest]: PresentRow): PlanSnapshot {
   const [bucket, checksum, token = '', epoch = '', live = '', next = '', horizon = '', trace = '', org = ''] =
     rest;
   return {
