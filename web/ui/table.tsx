@@ -54,6 +54,7 @@ export function Table<Item>(props: {
 
 export const showAmount = (amount: number | undefined) => (amount === undefined ? '–' : toPremium(amount));
 
+/** Renders a table cell's main value, with a detail in small print below it. */
 export function showBoth(main: ComponentChildren, below: string | undefined) {
   return (
     <>

@@ -79,7 +79,7 @@ export function makePlan(org: string, draft: PlanDraft): Plan {
 
 type Present<Members> = { [Name in keyof Members]?: Exclude<Members[Name], undefined> };
 
-/** Returns an object without the members that are undefined. */
+/** Copies an object without its undefined properties, so that spreading the copy sets only those that have a value. */
 export function present<Members extends object>(members: Members): Present<Members> {
   const found = Object.entries(members).filter(([, value]) => value !== undefined);
   return Object.fromEntries(found) as Present<Members>;

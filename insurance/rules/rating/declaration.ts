@@ -66,11 +66,11 @@ export function checkAgainst(
   function compare(county: string, cards: readonly RateCard[]): Declaration | undefined {
     const inCounty = groups.filter((group) => appliesTo(group, county));
     if (inCounty.length === 0) return undefined;
-    const present = new Set(cards.map(({ plan }) => plan.objectId));
+    const loadedIds = new Set(cards.map(({ plan }) => plan.objectId));
     const missing = { silver: [] as string[], dental: [] as string[] };
     for (const group of inCounty) {
       for (const id of group.objectIds) {
-        if (present.has(id) || (group.counties === undefined && isSoldElsewhere(id, county))) continue;
+        if (loadedIds.has(id) || (group.counties === undefined && isSoldElsewhere(id, county))) continue;
         missing[group.kind].push(id);
       }
     }

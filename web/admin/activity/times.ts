@@ -12,7 +12,7 @@ export function nameDay(at: string): string {
   return day.toLocaleDateString('en-US', { dateStyle: 'full' });
 }
 
-/** Says when something happened, with its day only if that is not the day of `since`. */
+/** Says when a later event happened: "at 3:05 PM" if it was on the same day as `since`, or else "on Jan 5, 2027". */
 export function toLater(at: string, since: string): string {
   if (new Date(at).toDateString() === new Date(since).toDateString()) return `at ${toClock(at)}`;
   return `on ${new Date(at).toLocaleDateString('en-US', { dateStyle: 'medium' })}`;

@@ -15,14 +15,16 @@ export interface Conclusion {
 export function conclude(reading: Reading): Conclusion {
   if ('cause' in reading) return fromTroubles(describeSilence(reading));
   const [gravest, ...others] = listTroubles(reading);
-  return gravest ? fromTroubles(gravest, others) : { ...describeWell(reading.pipeline), troubles: [] };
+  return gravest
+    ? fromTroubles(gravest, others)
+    : { ...describeHealthyPipeline(reading.pipeline), troubles: [] };
 }
 
 function fromTroubles(gravest: Trouble, others: readonly Trouble[] = []): Conclusion {
   return { title: gravest.title, text: gravest.effect, troubles: [gravest, ...others] };
 }
 
-function describeWell(pipeline: Pipeline): Pick<Conclusion, 'title' | 'text'> {
+function describeHealthyPipeline(pipeline: Pipeline): Pick<Conclusion, 'title' | 'text'> {
   const { pending } = pipeline.search;
   const waiting =
     pending > 0

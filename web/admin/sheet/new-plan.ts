@@ -26,9 +26,10 @@ export interface EmptyPlan extends PlanName {
 
 export function makeEmptyPlan(org: string, fields: EmptyPlan): Plan {
   const { id, planYear, planName, planType, deductible } = fields;
-  const plan = makePlan(org, {
+  if (planYear === undefined) return makeUndatedPlan(org, fields);
+  return makePlan(org, {
     id,
-    planYear: planYear ?? 0,
+    planYear,
     planType,
     validFrom: `${planYear}-01-01`,
     validTo: `${planYear}-12-31`,
@@ -39,10 +40,26 @@ export function makeEmptyPlan(org: string, fields: EmptyPlan): Plan {
     documents: {},
     attributes: {},
   });
-  if (planYear !== undefined) return plan;
-  const { planYear: year, validFrom, validTo, benefits, ...undated } = plan;
-  const planCostShares = { ...plan.planCostShares, objectId: `${id}:costs` };
-  return { ...undated, objectId: id, creationDate: fields.today, planCostShares };
+}
+
+/** A plan without a year has no coverage dates and no benefits, and keeps its ID exactly as it was entered. */
+function makeUndatedPlan(org: string, { id, planName, planType, deductible, today }: EmptyPlan): Plan {
+  return {
+    _org: org,
+    objectId: id,
+    objectType: 'plan',
+    ...(planName !== '' && { planName }),
+    planType,
+    creationDate: today,
+    planCostShares: {
+      _org: org,
+      objectId: `${id}:costs`,
+      objectType: 'membercostshare',
+      deductible,
+      copay: 0,
+    },
+    linkedPlanServices: [],
+  };
 }
 
 /** Returns what all variants of a plan have in common. */
@@ -59,9 +76,14 @@ export function namePlan(plan: Plan | undefined): string {
 /** Moves a date by whole years. The last day of February stays the last day. */
 function moveDay(day: string | undefined, years: number): string | undefined {
   if (day === undefined || years === 0) return day;
-  const year = Number(day.slice(0, 4)) + years;
-  const isEnd = new Date(Date.parse(day) + 86_400_000).toISOString().includes('-03-01T');
-  return isEnd ? new Date(Date.UTC(year, 2, 0)).toISOString().slice(0, 10) : year + day.slice(4);
+  const year = Number(day.slice(0, 4));
+  if (day === lastDayOfFebruary(year)) return lastDayOfFebruary(year + years);
+  return `${year + years}${day.slice(4)}`;
+}
+
+function lastDayOfFebruary(year: number): string {
+  const isLeapYear = year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0);
+  return `${year}-02-${isLeapYear ? 29 : 28}`;
 }
 
 /** How the ID of a copied object ends, where that is not the name of its relation. */
@@ -92,7 +114,7 @@ function renameObjects(plan: Plan, objectId: string): Plan {
     const ending = isPrefixed ? id.slice(plan.objectId.length) : `:${place.join('-')}`;
     return { ...part, ...Object.fromEntries(children), [node.id]: objectId + ending };
   };
-  // Only IDs have changed.
+  // Only IDs have changed, so the result is still a plan.
   return rename(tree, plan, []) as Plan;
 }
 

@@ -43,13 +43,13 @@ export function toSaveWrites(stored: readonly Stored[], edits: readonly Edit[]):
 
 /** Returns what undoing an earlier change would do to the present variants. Throws if a later one contradicts it. */
 export function previewUndo({ before, after }: PlanChange, plans: readonly Plan[]): PlanChange {
-  const present = plans.find(({ objectId }) => objectId === (before ?? after)?.objectId);
-  const reversed = reverseChange(before, after, present);
-  if ('plan' in reversed) return { before: present, after: reversed.plan };
+  const current = plans.find(({ objectId }) => objectId === (before ?? after)?.objectId);
+  const reversed = reverseChange(before, after, current);
+  if ('plan' in reversed) return { before: current, after: reversed.plan };
   const { reason, conflicts } = reversed;
-  if (conflicts === undefined || present === undefined) throw new Error(reason);
+  if (conflicts === undefined || current === undefined) throw new Error(reason);
   const later = conflicts.slice(0, 3).map(({ path, base, theirs }) => ({ path, from: base, to: theirs }));
-  const lines = describeRevisions(present, [later]).flat().slice(0, 3).map(writeLine);
+  const lines = describeRevisions(current, [later]).flat().slice(0, 3).map(writeLine);
   throw new Error(
     `The same values were changed again later (${lines.join('; ')}). Undo that first, or edit them.`,
   );
