@@ -32,13 +32,29 @@ If any setting is invalid, the process lists every error and exits with code 1 (
 ## Common settings
 `;
 
+/** No process reads these, so they are not among `settings`. */
+const commandSettings = `
+## Settings of the commands
+Only the [commands](commands.md) read these variables. \`_FILE\` works only for the client's ID and secret.
+
+| Variable | Default | Description |
+|---|---|---|
+| \`AUTH_CLIENT_ID\` | not set | OAuth client with which commands [get their tokens](../operate/sign-in.md#sign-in-a-program) from \`AUTH_ISSUER\` |
+| \`AUTH_CLIENT_SECRET\` | not set | That client's secret |
+| \`AUTH_TOKEN_COMMAND\` | not set | Shell command that prints a token on its last line. It takes precedence over the client, except in the \`token\` command |
+| \`PLANBASE_INSTANCE\` | dev | Installation that commands work on: \`dev\` for that of \`./dev up\`, \`test\` for that of the tests, or \`none\` for a production installation that the settings above describe |
+| \`API_URL\` | from \`API_HOST\` and \`API_PORT\` | The API's address, if \`PLANBASE_INSTANCE\` is \`none\`. Otherwise, use \`--url\` |
+| \`PLANBASE_PORT_BASE\` | 17480 | First of the ports that \`./dev up\` uses, from 1024 to 65300 |
+| \`PLANBASE_FINDINGS\` | not set | With \`print\`, an import prints up to 5,000 entries of each report instead of the first few. Use it in a container whose files you can't read afterward |
+`;
+
 /** Returns the documentation page of all settings, in Markdown. */
 export function renderSettings(): string {
   const others = Object.entries(sections).map(([title, section]) => {
     const rest = Object.values(section).filter((each) => !usual.includes(each));
     return `\n### ${title}\n${renderTable(rest)}`;
   });
-  return `${head}${renderTable(usual)}\n## Advanced settings\n${others.join('').trimStart()}`;
+  return `${head}${renderTable(usual)}\n## Advanced settings\n${others.join('').trimStart()}${commandSettings}`;
 }
 
 function renderTable(rows: readonly Setting<unknown>[]): string {

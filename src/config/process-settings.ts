@@ -71,7 +71,7 @@ export const processSettings = {
     'NAME_PREFIX',
     namePrefix,
     defaultPrefix,
-    'Prefix for keys, indices and queues, so installations can [share engines](../operate/troubleshoot.md#installations-that-share-engines)',
+    'Prefix for keys, indices and queues, so installations can [share engines](../operate/processes.md#installations-that-share-engines)',
   ),
   apiHost: setting('API_HOST', text, '127.0.0.1', 'Listen address for the API and all health ports'),
   apiPort: setting('API_PORT', integer(0, 65_535), 8080, 'API port'),
@@ -101,7 +101,7 @@ export const processSettings = {
   otlpEndpoint: optional(
     'OTEL_EXPORTER_OTLP_ENDPOINT',
     url('http:', 'https:'),
-    'OTLP/HTTP base URL, without `/v1/traces`. Enables [tracing](../operate/troubleshoot.md#traces)',
+    'OTLP/HTTP base URL, without `/v1/traces`. Enables [tracing](../operate/processes.md#traces)',
   ),
   traceRatio: setting(
     'OTEL_TRACES_SAMPLER_ARG',
