@@ -1,8 +1,8 @@
 -- The atomic commit of a write. It checks the commit id, idempotency key, deadline, visibility, precondition,
 -- permission and ownership of the objects, in this order, and then writes everything at once.
 --
--- No response reveals plans of other organisations: they count as absent before the precondition is checked. An
--- objectId that another organisation uses, or has used recently, is always rejected as `object-owned`, without its
+-- No response reveals plans of other organizations: they count as absent before the precondition is checked. An
+-- objectId that another organization uses, or has used recently, is always rejected as `object-owned`, without its
 -- owner.
 --
 -- The cost of a commit depends on the number of changed objects, not on the size of the plan.
@@ -191,7 +191,7 @@ do
 
     local waiting = before.org and before.org ~= org and redis.call('ZSCORE', PENDING, plan)
     if waiting then
-      -- Searches of the former organisation may still show the plan that it has deleted, so its waits must continue,
+      -- Searches of the former organization may still show the plan that it has deleted, so its waits must continue,
       -- too.
       set_pending(plan, org, 'NX', waiting)
       local former = text(redis.call('HGET', key, 'formerOrgs'))
@@ -227,7 +227,7 @@ do
   end
 
   -- Returns up to 100 objects of `added` that the caller cannot use, because another plan than `plan` contains them, or
-  -- they are reserved for another organisation.
+  -- they are reserved for another organization.
   local function find_clashes(request, added, plan)
     local clashes = {}
     for from = 1, #added, 1000 do

@@ -14,7 +14,7 @@ local SCOPE           -- '<prefix>', the beginning of the names of the store's i
 local STATE           -- hash: the state of the whole store
 local PLANS           -- sorted set: existing plan -> revision
 local OBJECTS         -- hash: objectId -> plan that contains it
-local RESERVED        -- hash: removed objectId -> end and organisation of its reservation
+local RESERVED        -- hash: removed objectId -> end and organization of its reservation
 local RESERVATIONS    -- sorted set: removed objectId -> end of its reservation
 local CHANGES         -- stream: the changes, with ids <revision>-0
 local PENDING         -- sorted set: plan -> oldest revision that is not searchable
@@ -27,7 +27,7 @@ local LEAVING         -- sorted set: deleted plan, or one with removed objects -
 local PENDING_HISTORY -- sorted set: revisions that the history lacks
 local FAILED_HISTORY  -- sorted set: revisions that the history has rejected
 local REASONS_HISTORY -- hash: such a revision -> reason
-local TURNS_HISTORY   -- sorted set: organisation -> when its turn begins, or when the claim on it ends
+local TURNS_HISTORY   -- sorted set: organization -> when its turn begins, or when the claim on it ends
 local AWAITED_HISTORY -- sorted set: has a member while a client waits for a pending revision
 local BUCKETS         -- hash: number and checksums of the documents that the index should have
 local GAUGES          -- hash: queue -> number of messages
@@ -90,7 +90,7 @@ local function pending_of(org)
   return PENDING .. ':org:' .. org
 end
 
--- Sorted set: revisions of an organisation that the history may lack. An entry counts only while PENDING_HISTORY has
+-- Sorted set: revisions of an organization that the history may lack. An entry counts only while PENDING_HISTORY has
 -- it, too.
 local function pending_history_of(org)
   return PENDING_HISTORY .. ':org:' .. org
@@ -185,7 +185,7 @@ local function field_of(found, name)
   return nil
 end
 
--- Returns the change of an entry. A change that is unreadable has no plan, organisation or previous revision.
+-- Returns the change of an entry. A change that is unreadable has no plan, organization or previous revision.
 local function change_of(found)
   local decoded, change = pcall(cjson.decode, text(field_of(found, 'change')))
   if decoded and type(change) == 'table' and type(change.plan) == 'string' and type(change.org) == 'string' and

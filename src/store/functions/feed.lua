@@ -18,7 +18,7 @@ do
     return nil, { 'lost', oldest and (change_of(oldest).previous or revision_of(oldest[1])) or head }
   end
 
-  -- Returns the next entries of the stream after the position, of all organisations or of one.
+  -- Returns the next entries of the stream after the position, of all organizations or of one.
   local function entries_after(org, all, position, count)
     if all then return redis.call('XRANGE', CHANGES, '(' .. position .. '-0', '+', 'COUNT', count) end
     local entries = {}

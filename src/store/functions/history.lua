@@ -1,5 +1,5 @@
--- The history's work: consumers claim organisations with pending revisions in turn, so that the backlog of one delays no
--- other. While an organisation is claimed, its score in TURNS_HISTORY is the end of the claim in microseconds.
+-- The history's work: consumers claim organizations with pending revisions in turn, so that the backlog of one delays no
+-- other. While an organization is claimed, its score in TURNS_HISTORY is the end of the claim in microseconds.
 
 local HISTORY_PAGE = 500
 
@@ -27,7 +27,7 @@ local function retry_failed_history()
   retry_failed_history_page()
 end
 
--- Returns up to `max` pending revisions of an organisation, oldest first.
+-- Returns up to `max` pending revisions of an organization, oldest first.
 local function next_of_history(org, max)
   local key = pending_history_of(org)
   while true do
@@ -42,7 +42,7 @@ local function next_of_history(org, max)
   end
 end
 
--- ARGV: limit, bytes, claimUs. Claims organisations, those that have waited longest first, and returns the oldest
+-- ARGV: limit, bytes, claimUs. Claims organizations, those that have waited longest first, and returns the oldest
 -- revisions of each: an equal share of the limit and of the bytes of bodies, at least one. The answer is the claim, the
 -- epoch of the history, the newest revision of the stream, the number of pending revisions, and the entries of the
 -- claimed ones, with their bodies.
@@ -85,7 +85,7 @@ function api.claim_history(_, args)
   return answer
 end
 
--- ARGV: epoch of the history before the write, claim (or empty), then revision and organisation (or empty) of each stored
+-- ARGV: epoch of the history before the write, claim (or empty), then revision and organization (or empty) of each stored
 -- revision. Marks them as stored, unless the epoch has changed, because their index may be lost. Then ends the claim.
 function api.mark_history(_, args)
   local epoch, claim = table.remove(args, 1), table.remove(args, 1)

@@ -28,7 +28,7 @@ end
 -- Maximum number of entries that one call of trim removes.
 local TRIM_PAGE = 400
 
--- Removes entries from the stream, with their bodies, and from the lists of organisations.
+-- Removes entries from the stream, with their bodies, and from the lists of organizations.
 local function remove_entries(entries)
   local bodies, newest = {}, {}
   for _, found in ipairs(entries) do

@@ -14,7 +14,7 @@ local function set_pending(plan, org, how, score)
   if org and org ~= '' then redis.call('ZADD', pending_of(org), how, score, plan) end
 end
 
--- Ends the pending state of a plan. `former`: organisations to which it belonged while it was pending, separated by
+-- Ends the pending state of a plan. `former`: organizations to which it belonged while it was pending, separated by
 -- newlines.
 local function clear_pending(plan, org, former)
   redis.call('ZREM', PENDING, plan)
@@ -24,7 +24,7 @@ local function clear_pending(plan, org, former)
   redis.call('HDEL', plan_key(plan), 'formerOrgs')
 end
 
--- Makes a revision pending for the history. Its organisation gets a turn, unless it has one. The organisation is empty
+-- Makes a revision pending for the history. Its organization gets a turn, unless it has one. The organization is empty
 -- for an unreadable entry, and for the repair of an unknown plan.
 local function set_pending_history(revision, org)
   redis.call('ZADD', PENDING_HISTORY, revision, revision)

@@ -23,12 +23,12 @@ function api.bodies(_, args)
   return bodies
 end
 
--- Maximum number of stale revisions that one call removes from the lists of organisations: the history has them
+-- Maximum number of stale revisions that one call removes from the lists of organizations: the history has them
 -- already.
 local MAX_STALE = 1000
 
--- Returns the oldest revision of an organisation that the history lacks, empty if there is none; and how many stale
--- revisions were removed from the organisation's list, at most `max`. If there are more stale ones, the oldest of them
+-- Returns the oldest revision of an organization that the history lacks, empty if there is none; and how many stale
+-- revisions were removed from the organization's list, at most `max`. If there are more stale ones, the oldest of them
 -- is returned.
 local function oldest_of_history(org, max)
   local key = pending_history_of(org)
@@ -46,7 +46,7 @@ local function oldest_of_history(org, max)
   return redis.call('ZRANGE', key, 0, 0)[1] or '', #stale
 end
 
--- ARGV: pairs of a projection (`search` or `history`) and an organisation (or empty for all). Returns for each the
+-- ARGV: pairs of a projection (`search` or `history`) and an organization (or empty for all). Returns for each the
 -- oldest revision that the projection lacks, empty if there is none. While a lost search index is being replaced, this
 -- is 0. If the history lacks any, its consumers are told that somebody waits.
 function api.oldest_pending(_, args)

@@ -1,11 +1,11 @@
--- Reservations of removed objectIds. For an hour, no other organisation can take such an id, so that references to it
+-- Reservations of removed objectIds. For an hour, no other organization can take such an id, so that references to it
 -- do not lead to somebody else's object.
 
 local reserve, reserved_for, forget_reserved
 
 do
   local RESERVED_S = 3600
-  -- Maximum number of reservations for an organisation within an hour. Further ids are free at once.
+  -- Maximum number of reservations for an organization within an hour. Further ids are free at once.
   local MAX_RESERVED = 100000
   -- Maximum number of reservations that one call deletes.
   local RESERVED_PAGE = 1000
@@ -26,7 +26,7 @@ do
     in_chunks('ZADD', RESERVATIONS, scores)
   end
 
-  -- Returns for each object the organisation that it is reserved for; false if there is none.
+  -- Returns for each object the organization that it is reserved for; false if there is none.
   function reserved_for(objects, now)
     local found = redis.call('HMGET', RESERVED, unpack(objects))
     for i, value in ipairs(found) do

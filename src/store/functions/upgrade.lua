@@ -1,7 +1,7 @@
 -- Converts a store of format 1, which commit 35fe549 has written, to the present format. In format 1:
 --   - Entries of the stream had no `size`, and contained long bodies, too.
 --   - Plans had the lists of their objects, and of those that were leaving them, as JSON.
---   - There were no lists of single organisations.
+--   - There were no lists of single organizations.
 --
 -- All other functions are rejected until the store is converted. Each call converts a page, atomically. So any number
 -- of processes may convert a store at the same time, and after a SIGKILL another call continues.
