@@ -2,7 +2,10 @@
 import { connect, type Plan, type Planbase, PlanbaseError, take } from '../packages/planbase-client/index.ts';
 import { canonical } from '../src/lib/json/canonical.ts';
 
-/** Keeps a copy of all plans that its token may see: an export, and then every change after it. */
+/**
+ * Keeps a copy of all plans that its token may see. Call `begin` once, and then `catchUp` every few seconds.
+ * docs/store/changes.md explains the requests.
+ */
 export class Follower {
   /** Bodies by objectId, byte for byte as stored. */
   readonly plans = new Map<string, string>();
@@ -63,7 +66,7 @@ export class Follower {
   }
 
   #set(plan: Plan, revision: number): void {
-    // Plans are stored as canonical JSON (RFC 8785).
+    // Plans are stored as canonical JSON (RFC 8785). If you don't need the same bytes, use JSON.stringify.
     this.plans.set(plan.objectId, canonical(plan));
     this.#revisions.set(plan.objectId, revision);
   }

@@ -1,14 +1,15 @@
 import { Database } from 'bun:sqlite';
 import { expect, test } from 'bun:test';
-import { join, relative } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { openInstance } from '../../local/instance.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { readEnd } from '../support/command.ts';
+import { token } from '../support/planbase.ts';
+import { readExamples, runExamples, toPattern } from '../tutorial/examples.ts';
 import { newCustomer } from './customer.ts';
 import { readSnippets } from './snippets.ts';
 
-// Inside the project, so that the program in TypeScript finds its packages.
-const folder = makeFolder(import.meta.dir);
+const folder = makeFolder();
 
 test('the settings are those of ./dev up', async () => {
   const { ports, root, secretFolder } = openInstance('dev', {});
@@ -21,25 +22,18 @@ test('the settings are those of ./dev up', async () => {
 const customer = newCustomer();
 await customer.loadExamples();
 
-/** Runs the snippets of a language, one after the other, as a program of this customer. Returns its output. */
-async function run(language: string, ...command: readonly string[]): Promise<string> {
-  const source = language === 'python' ? Bun.file('examples/mirror.py').text() : readSnippets(language);
-  // The environment has the settings of this customer.
-  const program = (await source).replaceAll(/^export PLANBASE_.*/gm, '');
-  await Bun.write(join(folder, `program.${language}`), program.replaceAll('example.com', customer.org));
-  const child = Bun.spawn([...command, `program.${language}`], {
+async function runMirror(): Promise<void> {
+  const child = Bun.spawn(['python3', resolve('examples/mirror.py')], {
     cwd: folder,
     env: { ...process.env, ...customer.env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
-  const { code, output, errors } = await readEnd(child);
+  const { code, errors } = await readEnd(child);
   expect([code, errors]).toEqual([0, '']);
-  return output;
 }
 
 interface Plan {
   readonly objectId: string;
-  readonly planName?: string;
 }
 const byId = (a: Plan, b: Plan) => a.objectId.localeCompare(b.objectId);
 
@@ -48,30 +42,21 @@ async function listPlans(): Promise<Plan[]> {
   return lines.map((line) => JSON.parse(line));
 }
 
-test('the report has a line for each plan', async () => {
-  await run('sh', 'bash', '-eu');
-  const report = await Bun.file(join(folder, 'report.csv')).text();
-  expect(report).toContain('"Larkspur Gold 500",2026,"TX",');
-  expect(report.trim().split('\n')).toHaveLength((await listPlans()).length);
-});
-
-test('the program lists plans by premium, changes a copay, and renames two plans', async () => {
-  const output = await run('ts', process.execPath);
-  expect(output).toContain('Larkspur Gold 500');
-  const prices = output
-    .trim()
-    .split('\n')
-    .map((line) => Number(line.split(' ').at(-1)));
-  expect(prices).toEqual(prices.toSorted((a, b) => a - b));
-  const changed = (await listPlans()).filter((plan) => JSON.stringify(plan).includes('"copay":22,'));
-  expect(changed.map(({ objectId }) => objectId)).toEqual([`${customer.org}:LHT-100:2026`]);
-  const names = (await listPlans()).map(({ planName }) => planName);
-  expect(names).toEqual(expect.arrayContaining(['Oak Gold', 'Oak Silver']));
+test('the commands of docs/insurance/api.md print what it shows', async () => {
+  const page = (await Bun.file('docs/insurance/api.md').text())
+    .replaceAll('http://127.0.0.1:17480', customer.url)
+    .replaceAll('example.com', customer.org)
+    .replaceAll('$(./dev token)', await token({ org: customer.org }));
+  const examples = readExamples(page);
+  expect(await runExamples(examples, process.env)).toEqual({
+    code: 0,
+    outputs: examples.map((example) => expect.stringMatching(toPattern(example))),
+  });
 });
 
 test('the mirror has all plans, and follows their changes', async () => {
   const readMirror = async () => {
-    await run('python', 'python3');
+    await runMirror();
     using copy = new Database(join(folder, 'plans.db'), { readonly: true });
     const rows = copy.query<{ plan: string }, []>('select plan from plans').all();
     return rows.map(({ plan }) => JSON.parse(plan)).sort(byId);

@@ -49,11 +49,11 @@ const planbase = connect({ url: process.env.PLANBASE_URL ?? '', auth: process.en
 
 describe("the README's program", () => {
   test('runs on Bun', async () => {
-    expect(await run([process.execPath, 'program.js'])).toBe('gold\n');
+    expect(await run([process.execPath, 'program.js'])).toBe('example.com:pine\n');
   });
 
   test.if(hasNode)('runs on Node.js', async () => {
-    expect(await run(['node', 'program.js'])).toBe('gold\n');
+    expect(await run(['node', 'program.js'])).toBe('example.com:pine\n');
   });
 
   test.if(hasNode)('names a redirect that loses the token on Node.js', async () => {
@@ -66,7 +66,7 @@ describe("the README's program", () => {
   test('runs after esbuild has bundled it for browsers, to at most 11 kB', async () => {
     const options = '--bundle --minify --platform=browser --format=esm --outfile=bundle.js'.split(' ');
     await run([resolve('node_modules/.bin/esbuild'), 'program.js', ...options]);
-    expect(await run([process.execPath, 'bundle.js'])).toBe('gold\n');
+    expect(await run([process.execPath, 'bundle.js'])).toBe('example.com:pine\n');
     expect(gzipSync(await Bun.file(join(folder, 'bundle.js')).bytes()).length).toBeLessThanOrEqual(11_000);
   });
 
@@ -167,7 +167,7 @@ describe.if(isInClone(release))('with a server of 1.1.0', () => {
   }, 180_000);
 
   test("the README's program runs", async () => {
-    expect(await run([process.execPath, 'program.js'], url)).toBe('gold\n');
+    expect(await run([process.execPath, 'program.js'], url)).toBe('example.com:pine\n');
   });
 
   test('export and changes keep a copy', async () => {

@@ -52,17 +52,3 @@ test('plans of any organization that are no examples are found', async () => {
   await client.zadd(names.key('plans'), 2, 'own');
   expect(await isOwn()).toBe(true);
 });
-
-test('two years of an example plan differ as docs/store/api.md says', async () => {
-  const page = (await Bun.file('docs/store/api.md').text()).replaceAll('example.com', org);
-  const path = /^GET (\S+\/difference\?\S+)$/m.exec(page)?.[1] ?? '';
-  const documented = Array.from(page.matchAll(/^ *({ "path": .+ }),$/gm), ([, change = '']) =>
-    JSON.parse(change),
-  );
-  expect(documented).toHaveLength(2);
-  const answer = await call('GET', path, { headers });
-  expect(await answer.json()).toMatchObject({
-    changes: expect.arrayContaining(documented),
-    isComplete: true,
-  });
-});

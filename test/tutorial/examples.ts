@@ -17,9 +17,11 @@ const separator = '-- end of example --\n';
 export async function runExamples(
   examples: readonly Example[],
   env: Readonly<Record<string, string | undefined>>,
+  cwd = '.',
 ): Promise<{ readonly code: number; readonly outputs: readonly string[] }> {
   const script = examples.map(({ commands }) => commands).join(`printf -- '${separator}'\n`);
   const shell = Bun.spawn(['bash', '-euo', 'pipefail', '-c', `exec 2>&1\n${script}`], {
+    cwd,
     env,
     stdio: ['ignore', 'pipe', 'pipe'],
   });
@@ -27,5 +29,6 @@ export async function runExamples(
   return { code, outputs: output.split(separator) };
 }
 
+/** A `…` on the last line also matches if nothing follows. */
 export const toPattern = ({ output }: Example): RegExp =>
-  new RegExp(`^${output.split('…').map(RegExp.escape).join('.*')}$`, 's');
+  new RegExp(`^${output.replace(/…\n$/, '…').split('…').map(RegExp.escape).join('.*')}$`, 's');

@@ -1,14 +1,17 @@
-/** Follows the pages that a newcomer reads first, on an instance that `./dev up` starts for this file alone. */
+/** Follows the README and the store's guides, on an instance that `INSURANCE=off ./dev up` starts for this file. */
 import { expect, test } from 'bun:test';
-import { readdirSync } from 'node:fs';
+import { readdirSync, symlinkSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { tryConnect } from '../../local/control.ts';
+import { toEndpoints } from '../../local/endpoints.ts';
 import { nodeCountVariable, openInstance } from '../../local/instance.ts';
 import { InstanceInUseError } from '../../local/start.ts';
 import { stopInstance } from '../../local/stop.ts';
+import { readSnippets } from '../clients/snippets.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { type Example, readExamples, runExamples, toPattern } from './examples.ts';
 
-const env = { ...process.env, PLANBASE_INSTANCE: 'test', [nodeCountVariable]: '1' };
+const env = { ...process.env, INSURANCE: 'off', PLANBASE_INSTANCE: 'test', [nodeCountVariable]: '1' };
 const instance = openInstance('test', env);
 const url = `http://127.0.0.1:${instance.ports.api}`;
 
@@ -43,29 +46,60 @@ async function startPlanbase(): Promise<void> {
 await startPlanbase();
 
 const readPage = async (path: string) =>
-  (await Bun.file(path).text()).replaceAll('http://127.0.0.1:17480', url);
-const readme = await readPage('README.md');
+  (await Bun.file(path).text())
+    .replaceAll('http://127.0.0.1:17480', url)
+    .replaceAll('127.0.0.1:17481', `127.0.0.1:${instance.ports.issuer}`)
+    .replaceAll('.planbase/dev/secrets', instance.secretFolder);
+
+/** Stands in for the checkout, so that the files that the examples write are removed afterward. */
+const checkout = makeFolder();
+for (const name of ['dev', 'examples', 'node_modules', 'packages', 'test'])
+  symlinkSync(resolve(name), join(checkout, name));
 
 async function expectShownOutput(examples: readonly Example[]): Promise<void> {
   const folder = makeFolder();
-  const { code, outputs } = await runExamples(examples, { ...env, TMPDIR: folder });
+  const { code, outputs } = await runExamples(examples, { ...env, TMPDIR: folder }, checkout);
   for (const [index, example] of examples.entries())
     expect(outputs[index], example.commands).toMatch(toPattern(example));
   expect(code).toBe(0);
   expect(readdirSync(folder)).toEqual([]);
 }
 
-test('the README writes, changes and finds a plan, and quotes a family, as shown', async () => {
-  const examples = readExamples(readme);
-  expect(examples).toHaveLength(2);
+test('the README stores, finds, and changes a plan, and runs the eight queries, as shown', async () => {
+  const examples = readExamples(await readPage('README.md'));
+  expect(examples).toHaveLength(4);
   await expectShownOutput(examples);
 });
 
-test.each(['search', 'import', 'edit'])('the commands of docs/store/%s.md run as shown', async (name) => {
-  const page = await readPage(`docs/store/${name}.md`);
-  const examples = readExamples(page.replaceAll(' my-', ` ${makeFolder()}/my-`));
+const guides = ['eight-queries', 'model', 'import', 'search', 'edit', 'reads', 'changes'];
+
+test.each(guides)('the commands of docs/store/%s.md run as shown', async (name) => {
+  const examples = readExamples(await readPage(`docs/store/${name}.md`));
   expect(examples).not.toEqual([]);
   await expectShownOutput(examples);
+});
+
+test('the commands of docs/store/api.md run as shown, and its program changes both plans', async () => {
+  await Bun.write(join(checkout, 'program.ts'), await readSnippets('ts'));
+  const readPlans = `curl -fsS -H "Authorization: Bearer $token" "${url}/v1/plans/example.com:"{cedar,willow}`;
+  await expectShownOutput([
+    ...readExamples(await readPage('docs/store/api.md')),
+    { commands: 'node_modules/.bin/bun program.ts\n', output: 'Cedar Choice\n' },
+    {
+      commands: `${readPlans} | jq -c '[.issuer, .planCostShares.copay]'\n`,
+      output: '["Forest Health",22]\n["Forest Health",40]\n',
+    },
+  ]);
+});
+
+test("Elasticsearch answers the guide's request for Kibana", async () => {
+  const [, path, body] = /^```http\nGET (\S+)\n(.*?)^```/ms.exec(
+    await readPage('docs/store/eight-queries.md'),
+  );
+  const [node] = toEndpoints(instance, env).elasticsearchUrls;
+  const headers = { 'content-type': 'application/json' };
+  const { hits } = await (await fetch(`${node}/${path}`, { method: 'POST', headers, body })).json();
+  expect(hits.hits.map((hit) => hit._source.objectType).sort()).toEqual(['membercostshare', 'service']);
 });
 
 // Last, because it ends with `./dev down`.

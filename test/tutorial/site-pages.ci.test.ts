@@ -108,6 +108,12 @@ test.each([
   expect(existsSync(join(folder, workbook))).toBe(true);
 });
 
+test('the front page of quotes prints the quote that it shows', async () => {
+  const examples = readExamples(await Bun.file('insurance/README.md').text());
+  expect(examples).toHaveLength(1);
+  await expectShownOutput(makeCheckout().folder, examples[0]);
+});
+
 test('the guide to quotes prints what it shows', async () => {
   const { folder } = await follow('docs/site/quote-api.md');
   expect(existsSync(join(folder, 'household.json'))).toBe(true);
