@@ -69,7 +69,7 @@ export const requestSettings = {
     'REQUIRE_ORG_PREFIX',
     choice('on', 'off'),
     'off',
-    '`on` requires every new [ID](../rules/plans.md#ids) to begin with its organization and a colon',
+    '`on` requires every new [ID](../store/model.md#ids) to begin with its organization and a colon',
   ),
   insurance: setting(
     'INSURANCE',
