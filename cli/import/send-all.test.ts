@@ -39,10 +39,10 @@ function serveImports(respond = (results: string, _body: string) => new Response
 const ignore = () => {};
 
 test.each([
-  ['many lines', Array(2_100).fill(4), [1_000, 1_000, 100]],
-  ['long lines', [400_000, 400_000, 400_000, 1_500_000, 4], [2, 1, 1, 1]],
+  ['many lines', Array(2_975).fill(4), [125, 250, 500, 1_000, 1_000, 100]],
+  ['long lines', [...Array(6).fill(400_000), 1_500_000, 4], [1, 1, 1, 2, 1, 1, 1]],
   ['no lines', [], [0]],
-])('%s are sent in order, in bounded requests of one change set', async (_, lengths, linesPerRequest) => {
+])('%s are sent in order, in growing requests of one change set', async (_, lengths, linesPerRequest) => {
   await using api = serveImports();
   const texts = lengths.map((length, at) => `${at}`.padEnd(length, '.'));
   const connection = connect(api, ignore);

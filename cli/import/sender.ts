@@ -121,8 +121,9 @@ export class Sender {
       ended.abort();
     });
     try {
-      for (;;) {
-        const lines = await this.#gather(running);
+      for (let succeeded = 0; ; succeeded++) {
+        await this.#gather(running);
+        const lines = chooseLines(this.#pending, this.#requestBytes, succeeded);
         // Even with nothing to write, one request shows whether the API accepts the import.
         if (lines.length === 0 && this.hasResponse) return { kind: 'complete' };
         const end = await this.#send(lines, target, running, silenceMs);
@@ -142,7 +143,7 @@ export class Sender {
   }
 
   /** Waits for the lines of the next request. There are none once the source has ended and all are answered. */
-  async #gather(signal: AbortSignal): Promise<Uint8Array[]> {
+  async #gather(signal: AbortSignal): Promise<void> {
     await this.#until(() => this.#sourceEnded || this.#pending[0]?.bytes !== undefined, signal);
     let isDue = false;
     const timer = setTimeout(() => {
@@ -153,7 +154,6 @@ export class Sender {
     await this.#until(() => isDue || this.#sourceEnded || isFull(), signal);
     clearTimeout(timer);
     signal.throwIfAborted();
-    return chooseLines(this.#pending, this.#requestBytes);
   }
 
   /** Sends one request. It is complete if all of its lines are answered. */
