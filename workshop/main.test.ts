@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import manifest from '../package.json' with { type: 'json' };
 import { serviceCommands } from '../src/commands/all.ts';
-import { toHelp } from '../src/commands/help.ts';
+import { toHelp, toOverview } from '../src/commands/help.ts';
 import { loadAll } from '../src/commands/program.ts';
 import { devCommands } from './commands/all.ts';
 import { suites } from './suites.ts';
@@ -51,6 +51,32 @@ test('help lists every command, and with --json its options, too', () => {
   expect(described[0].name).toBe('quote');
   expect(described.find(({ name }: { name: string }) => name === 'up')).toMatchObject({
     options: expect.arrayContaining(['detach', 'engines', 'replicas']),
+  });
+});
+
+test.each([
+  [
+    './dev',
+    devCommands,
+    ['Run it: up', 'Store and search: console', 'Operate: verify', 'Insurance: quote', 'Develop: watch'],
+  ],
+  ['src/main.ts', serviceCommands, ['Run it: api', 'Operate: doctor']],
+  [
+    'a program with its own command',
+    { own: async () => ({ name: 'own', summary: 'do it' }) },
+    ['Other: own'],
+  ],
+])('the help of %s has each command once, in groups', async (program, known, starts) => {
+  const text = toOverview(program, await loadAll(known));
+  expect(text.match(/^.+:\n {2}\S+/gm).map((start) => start.replace('\n ', ''))).toEqual(starts);
+  expect(text.match(/(?<=^ {2})\S+/gm).sort()).toEqual(Object.keys(known).sort());
+});
+
+test('console --examples refuses a file instead of ignoring it', () => {
+  expect(dev('console', '--examples', 'queries.txt')).toEqual({
+    code: 1,
+    out: '',
+    err: '--examples cannot be combined with a file.\n',
   });
 });
 

@@ -3,6 +3,7 @@
  * fails if that page is stale.
  */
 import type { Command } from '../src/commands/command.ts';
+import { groupCommands } from '../src/commands/groups.ts';
 import { toHelp } from '../src/commands/help.ts';
 import { loadAll } from '../src/commands/program.ts';
 
@@ -22,17 +23,14 @@ const head = `# Commands
 In a usage line, \`[API]\` stands for \`--url URL\`, the address of another API, and \`--token TOKEN\`. By default, the token comes from the settings, your login, or the development provider.
 `;
 
-const isOwn = ({ name }: Command) => !Object.hasOwn(userCommands, name);
+const groups = groupCommands(await loadAll({ ...serviceCommands, ...devCommands }));
 
-const groups = [
-  { title: 'For everyone', typed: './dev', commands: await loadAll(userCommands) },
-  {
-    title: 'Only in production',
-    typed: 'planbase',
-    commands: (await loadAll(serviceCommands)).filter(isOwn),
-  },
-  { title: 'Only in a checkout', typed: './dev', commands: (await loadAll(devCommands)).filter(isOwn) },
-];
+const isOnlyInProduction = (name: string) => !Object.hasOwn(devCommands, name);
+
+function describeAvailability(name: string): string {
+  if (isOnlyInProduction(name)) return ' (only in production)';
+  return Object.hasOwn(userCommands, name) ? '' : ' (only in a checkout)';
+}
 
 const processes = '../operate/troubleshoot.md#planbase-processes';
 
@@ -49,12 +47,13 @@ const guides: Readonly<Record<string, string>> = {
   pact: '../store/pacts.md',
   watch: '../../CONTRIBUTING.md#work-on-the-service',
   page: '../../CONTRIBUTING.md#work-on-the-page',
-  model: '../../model/README.md',
+  model: '../../workshop/model/README.md',
 };
 
 const lists = groups.map(({ title, commands }) => {
   const rows = commands.map(
-    ({ name, summary }) => `| [\`${name}\`](${guides[name] ?? `#${name}`}) | ${summary} |\n`,
+    ({ name, summary }) =>
+      `| [\`${name}\`](${guides[name] ?? `#${name}`}) | ${summary}${describeAvailability(name)} |\n`,
   );
   return `| ${title} | Use it to |\n|---|---|\n${rows.join('')}`;
 });
@@ -71,8 +70,9 @@ const relatives: Readonly<Record<string, string>> = {
 };
 
 /** Returns a command's help without what the page says elsewhere. */
-function toSection(typed: string, command: Command): string {
+function toSection(command: Command): string {
   const { name, content } = command;
+  const typed = isOnlyInProduction(name) ? 'planbase' : './dev';
   const { options = {}, operands = [] } = content;
   const isSameIn = (other: string) => (option: string) =>
     Bun.deepEquals(options[option], contents.get(other)?.options?.[option]);
@@ -97,8 +97,8 @@ function toSection(typed: string, command: Command): string {
   return `## ${name}\n\`\`\`text\n${help}\n\`\`\`\n${reference}`;
 }
 
-const sections = groups.flatMap(({ typed, commands }) =>
-  commands.filter(({ name }) => !(name in guides)).map((command) => toSection(typed, command)),
+const sections = groups.flatMap(({ commands }) =>
+  commands.filter(({ name }) => !(name in guides)).map(toSection),
 );
 
 const page = [head, ...lists, ...sections].join('\n');

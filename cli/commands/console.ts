@@ -6,6 +6,7 @@ import { type Chunks, readText } from '../../src/client/files/decode.ts';
 import { defineCommand } from '../../src/commands/command.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { parseConsole } from '../../src/lib/kibana-console.ts';
+import { sendExamples } from '../console/examples.ts';
 import { formatResponse } from '../console/format-response.ts';
 import { readRequests } from '../console/interactive.ts';
 import { type Destination, send } from '../console/send.ts';
@@ -14,7 +15,7 @@ import { userPath } from '../user-path.ts';
 
 export const devConsole = defineCommand(
   'console',
-  'send searches in Kibana Dev Console syntax',
+  'send searches in Kibana Dev Console syntax, or the eight queries with --examples',
   {
     purpose:
       'Sends requests from a file or the terminal and prints the responses. A request is a line such as ' +
@@ -22,6 +23,9 @@ export const devConsole = defineCommand(
       'recalls earlier lines, and Ctrl-D exits. Searches go to POST /v1/search; paths under /v1 are sent as is.',
     operands: [['[FILE]', 'A file with requests, or - for standard input. Default: the terminal.']],
     options: {
+      examples: {
+        text: 'Send the eight queries, which find the sample plan and its objects by their parents and children.',
+      },
       direct: { text: 'Send requests to Elasticsearch instead of the API.' },
       json: { text: 'Print responses as JSON instead of tables.' },
       org: {
@@ -33,11 +37,13 @@ export const devConsole = defineCommand(
       token: { value: 'TOKEN', text: 'Bearer token for --url, with the plans:read scope.' },
     },
     exitCodes: '1 on any error. If a request from a file fails or cannot be sent, the others still run.',
-    examples: ['console', 'console queries.txt', 'console queries.txt --direct --json'],
+    examples: ['console --examples', 'console', 'console queries.txt', 'console queries.txt --direct --json'],
   },
   async ({ values, operands, env }) => {
     const instance = chooseInstance(env);
     if (operands.length > 1) throw new ExplainedError('Specify only one file.');
+    if (values.examples && operands.length > 0)
+      throw new ExplainedError('--examples cannot be combined with a file.');
     if (values.url !== undefined && values.direct)
       throw new ExplainedError('--direct cannot be combined with --url.');
     const endpoints = toEndpoints(instance, env);
@@ -47,6 +53,7 @@ export const devConsole = defineCommand(
     // Fails before anything is typed.
     await getToken?.();
     const destination = async () => ({ url, token: await getToken?.() });
+    if (values.examples) return (await sendExamples((text) => sendAll(text, destination, json))) ? 0 : 1;
     const [file] = operands;
     if (file === undefined && process.stdin.isTTY) {
       makeFolder(instance.top);

@@ -12,7 +12,7 @@ export const examples = defineCommand(
   {
     purpose:
       'Writes the sample plan of the eight queries and a fictional market, for the organization example.com. ' +
-      'It refuses a store that has any other plans.',
+      'It refuses a store that has any other plans. To send the queries, run console --examples.',
     options: { token: apiOptions.token },
     examples: ['examples'],
   },

@@ -44,7 +44,7 @@ export const fetchPlans = defineCommand(
         value: 'FOLDER',
         text: 'Publish the plans to this folder instead of importing them. Needs no server. The update command keeps it current.',
       },
-      site: { value: 'FILE', text: "With --publish: the page's name, logo, color and contact." },
+      site: { value: 'FILE', text: "With --publish: the web app's name, logo, color and contact." },
       json: { text: 'With --publish: print what changes in each market as JSON.' },
       drugs: {
         text: "Also download each insurer's drug lists, and RxTerms. This can take several GB for a state.",

@@ -43,10 +43,10 @@ export const publish = defineCommand(
       examples: { text: 'Publish the fictional market.' },
       serve: { text: 'Then show the site on this machine, until you press Ctrl-C.' },
       port: { value: 'PORT', text: `Port for --serve. Default: ${defaultPort}.` },
-      'page-only': { text: 'Only rewrite the page and its --site configuration.' },
+      'page-only': { text: 'Only rewrite the web app and its --site configuration.' },
       site: {
         value: 'FILE',
-        text: "JSON file with the page's name, logo, color, contact and views, which later runs keep. See docs/site/finder.md.",
+        text: "JSON file with the web app's name, logo, color, contact and views, which later runs keep. See docs/site/finder.md.",
       },
       org: {
         value: 'ORG',
@@ -110,7 +110,7 @@ export const publish = defineCommand(
       const api = openApi(values, chooseInstance(env), env);
       await api.newToken().catch((cause) => {
         throw new ExplainedError(
-          `${toReason(cause)} To publish without a server, name files or add --examples. To change only the page, add --page-only.`,
+          `${toReason(cause)} To publish without a server, name files or add --examples. To change only the web app, add --page-only.`,
           {
             cause,
           },

@@ -4,11 +4,13 @@ import { defineCommand } from '../../src/commands/command.ts';
 
 export const token = defineCommand(
   'token',
-  'print a bearer token, valid for 8 hours',
+  'print a bearer token for the API',
   {
     purpose:
-      'Prints a bearer token on the last line. If AUTH_ISSUER is set, the token comes from that identity provider, which ' +
-      'determines its scopes and organization. That requires AUTH_CLIENT_ID and AUTH_CLIENT_SECRET.',
+      "Prints a bearer token on the last line. The development provider's tokens are valid for 8 hours. If " +
+      'AUTH_ISSUER is set, the token comes from that identity provider, which determines its lifetime, scopes, and ' +
+      'organization. That requires AUTH_CLIENT_ID and AUTH_CLIENT_SECRET: this command uses neither your login nor ' +
+      'AUTH_TOKEN_COMMAND.',
     options: {
       scope: { default: defaultTokenRequest.scope, value: '"SCOPE …"', text: 'Scopes, separated by spaces.' },
       org: { default: defaultTokenRequest.org, value: 'ORG', text: "The token's organization." },

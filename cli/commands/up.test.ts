@@ -1,6 +1,12 @@
 import { expect, test } from 'bun:test';
 import { openInstance } from '../../local/instance.ts';
-import { describeAddresses } from './up.ts';
+import { describeAddresses, describeNextSteps } from './up.ts';
+
+test.each([true, false])('the next steps begin with the store (with quotes: %p)', (givesQuotes) => {
+  const text = describeNextSteps('http://api.example', {}, givesQuotes);
+  expect(text).toMatch(/^Run the eight queries .* console --examples\n/);
+  expect(text.includes('/v1/quotes')).toBe(givesQuotes);
+});
 
 test('the table of addresses hides the passwords of external engines', () => {
   const env = {

@@ -110,9 +110,7 @@ async function mainJob(
     }
     const api = withToken(apiUrl, token);
     const hits = await verifyInstallation({ api, org: await findOrg(api, signal), print, signal });
-    const steps = (await hasInsurance(api, signal))
-      ? describeNextSteps(apiUrl, env)
-      : describeStoreSteps(apiUrl);
+    const steps = describeNextSteps(apiUrl, env, await hasInsurance(api, signal));
     console.log(`\n${hits}\n\n${describeAddresses(instance, env)}\n\n${steps}`);
     return 0;
   } catch (error) {
@@ -144,17 +142,17 @@ async function requireInsuranceAsSet(instance: Instance, env: Environment, signa
     throw new ExplainedError(`Already running, with INSURANCE=${running}. Stop it first: ${program} down`);
 }
 
-function describeStoreSteps(apiUrl: string): string {
-  return table([
-    ['Run the eight queries', `${apiUrl}/explore#view=query`],
+export function describeNextSteps(apiUrl: string, env: Environment, givesQuotes: boolean): string {
+  const storeSteps = [
+    ['Run the eight queries', `${program} console --examples`],
+    ['Write your own query', `${apiUrl}/explore#view=query`],
     ['Load your own plans', `${program} import plans.json`],
-  ]);
-}
-
-function describeNextSteps(apiUrl: string, env: Environment): string {
+  ];
+  if (!givesQuotes) return table(storeSteps);
   const authorization = env['PUBLIC_ORG'] ? '' : ` -H "Authorization: Bearer $(${program} token)"`;
   const body = JSON.stringify(exampleQuote);
   return table([
+    ...storeSteps,
     ['Find a plan', `${apiUrl}/explore#view=finder`],
     [
       'Get a quote',

@@ -26,8 +26,8 @@ export const update = defineCommand(
     operands: [['<folder>', 'A folder that fetch --publish has written.']],
     options: {
       ...comparisonOptions,
-      'page-only': { text: 'Only rewrite the page and its --site configuration.' },
-      site: { value: 'FILE', text: "The page's name, logo, color and contact, which later runs keep." },
+      'page-only': { text: 'Only rewrite the web app and its --site configuration.' },
+      site: { value: 'FILE', text: "The web app's name, logo, color and contact, which later runs keep." },
       'confirm-values': { text: 'For this run, also publish values that were flagged as implausible.' },
       'list-outliers': readingOptions['list-outliers'],
       verbose: { text: 'Also print the downloads and checks of markets that do not change.' },

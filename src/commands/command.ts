@@ -61,7 +61,7 @@ export interface Command {
   run(args: readonly string[], env: Environment): Promise<number>;
 }
 
-/** Commands by name, in the order of the help. Only the one that runs is loaded, with its libraries. */
+/** Commands by name, in the order of `help --json`. Only the one that runs is loaded, with its libraries. */
 export type Commands = Readonly<Record<string, () => Promise<Command>>>;
 
 /** The parsed arguments of a command, and its environment. */

@@ -1,4 +1,5 @@
 import type { Command, Content } from './command.ts';
+import { groupCommands } from './groups.ts';
 
 type Row = readonly [name: string, text: string];
 
@@ -18,12 +19,17 @@ export function toHelp(program: string, { name, content }: Command): string {
 
 /** Returns what `help` prints. */
 export function toOverview(program: string, commands: readonly Command[]): string {
-  const rows = commands.map(
-    ({ name, summary }): Row => [name, `${summary[0]?.toUpperCase()}${summary.slice(1)}.`],
+  const toRow = ({ name, summary }: Command): Row => [
+    name,
+    `${summary[0]?.toUpperCase()}${summary.slice(1)}.`,
+  ];
+  const indent = findIndent(commands.map(toRow));
+  const groups = groupCommands(commands).map(
+    (group) => `${group.title}:\n${toColumns(group.commands.map(toRow), indent)}`,
   );
   return `${program} <command>
 
-${toColumns(rows)}
+${groups.join('\n\n')}
 
 Run ${program} <command> --help for arguments, options, and examples, and ${program} --version for the version.`;
 }
@@ -47,9 +53,13 @@ function toOptionRows({ options = {} }: Content): Row[] {
   ]);
 }
 
+/** Returns the column at which the texts begin. */
+function findIndent(rows: readonly Row[]): number {
+  return Math.max(...rows.map(([name]) => name.length)) + 4;
+}
+
 /** Aligns names and texts in two columns, and wraps the texts. */
-function toColumns(rows: readonly Row[]): string {
-  const indent = Math.max(...rows.map(([name]) => name.length)) + 4;
+function toColumns(rows: readonly Row[], indent = findIndent(rows)): string {
   const lines = rows.map(([name, text]) => {
     const wrapped = Bun.wrapAnsi(text, widthColumns - indent).replaceAll('\n', `\n${' '.repeat(indent)}`);
     return `  ${name}`.padEnd(indent) + wrapped;

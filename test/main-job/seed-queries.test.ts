@@ -41,6 +41,19 @@ describe('./dev console', () => {
     expect(code).toBe(0);
   });
 
+  test('--examples shows each of the eight queries with its hits', async () => {
+    const command = [process.execPath, 'cli/main.ts', 'console', '--examples'];
+    const { code, output } = await readEnd(Bun.spawn(command, { stderr: 'pipe' }));
+    expect(output.match(/^# .*|^\{.*|\d+ found/gm)).toEqual(
+      seedQueries.flatMap(({ title, body, hits }, index) => [
+        `# ${index + 1}. ${title}`,
+        JSON.stringify(body),
+        `${hits} found`,
+      ]),
+    );
+    expect(code).toBe(0);
+  });
+
   test('prints JSON, forwards other requests, and reports failed ones', async () => {
     const { code, output } = await runConsole(`GET ${path}\nGET /v1/plans/nothing`, ['--json']);
     expect(output).toContain('"planType": "inNetwork"');

@@ -117,6 +117,8 @@ describe.each([
     writeFileSync(join(home, 'queries.txt'), 'GET _search\n{"query":{"term":{"planType":"inNetwork"}}}\n');
     const search = await planbase('console', 'queries.txt');
     expect(search).toMatchObject({ code: 0, output: expect.stringContaining('1 found') });
+    const examples = await planbase('console', '--examples');
+    expect(examples.output.match(/[1-9]\d* found/g)).toHaveLength(8);
 
     expect(
       await planbase('import', '--replace', 'node_modules/planbase/test/fixtures/plan.json'),

@@ -5,11 +5,11 @@ import { watchSources } from '../watch/sources.ts';
 
 export const page = defineCommand(
   'page',
-  'serve the page from its sources, with reload and source maps',
+  'serve the web app from its sources, with reload and source maps',
   {
     purpose:
-      'Serves the page until you press Ctrl-C, and reloads it when a source changes. At /, it has the example plans ' +
-      'and needs no servers. At /explore, it has the plans and the staff views of ./dev up. It writes no files.',
+      'Serves the web app until you press Ctrl-C, and reloads it when a source changes. At /, it has the example plans ' +
+      'and needs no servers. At /explore, it has the plans and the console of ./dev up. It writes no files.',
     options: {},
     examples: ['page'],
   },
@@ -22,14 +22,16 @@ export const page = defineCommand(
     const build = async () => {
       const built = await buildToDebug();
       console.log(
-        'failure' in built ? built.failure : `Built the page at ${new Date().toLocaleTimeString('en-US')}.`,
+        'failure' in built
+          ? built.failure
+          : `Built the web app at ${new Date().toLocaleTimeString('en-US')}.`,
       );
       return built;
     };
     const server = await servePage(ports.page, `http://127.0.0.1:${ports.api}`, await build());
     watchSources(root, signal, async () => server.show(await build()));
     console.log(`Example plans, without servers:  ${server.url}
-Staff views, with ./dev up:      ${server.url}explore
+The console, with ./dev up:      ${server.url}explore
 Both reload when you save a file. Press Ctrl-C to stop.`);
     await untilAborted(signal);
     server.stop();
