@@ -2947,6 +2947,7 @@ components:
       additionalProperties: false
       required: [planCostShares, linkedPlanServices, _org, objectId, objectType, planType, creationDate]
       x-index: { relation: plan, id: objectId }
+      x-unknown-property-words: put your own properties in "attributes", with strings as values
       example:
         planCostShares: { deductible: 2000, _org: example.com, copay: 23, objectId: 1234vxc2324sdf-501, objectType: membercostshare }
         linkedPlanServices:

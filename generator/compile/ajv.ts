@@ -3,14 +3,17 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import ajvFormats from 'ajv-formats';
 import { isObject } from '../json.ts';
 import { choices } from './choices.ts';
+import { adviceKeyword } from './prepare.ts';
 
-/** Also names the allowed properties. */
+/** Also names the allowed properties, and passes on the schema's advice. */
 const additionalProperties: KeywordErrorDefinition = {
   message: 'must NOT have additional properties',
   params: ({ params, parentSchema }) => {
     const properties = parentSchema?.properties;
     const allowed = isObject(properties) ? Object.keys(properties) : [];
-    return _`{additionalProperty: ${params.additionalProperty}, allowed: ${stringify(allowed)}}`;
+    const advice = parentSchema?.[adviceKeyword];
+    const adviceParam = advice === undefined ? _`` : _`, advice: ${advice}`;
+    return _`{additionalProperty: ${params.additionalProperty}, allowed: ${stringify(allowed)}${adviceParam}}`;
   },
 };
 
@@ -38,6 +41,7 @@ export function createAjv(strict = true): Ajv2020 {
   // The contract cannot use `unevaluatedProperties`, and its bookkeeping keeps bundlers from dropping unused validators.
   ajv.opts.unevaluated = false;
   ajvFormats.default(ajv);
+  ajv.addKeyword({ keyword: adviceKeyword, schemaType: 'string' });
   const keyword = 'additionalProperties';
   const definition = ajv.getKeyword(keyword);
   if (typeof definition !== 'object') throw new Error(`Ajv does not know ${keyword}`);

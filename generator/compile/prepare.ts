@@ -1,6 +1,9 @@
 import { isObject, type JsonObject, type JsonValue } from '../json.ts';
 import { annotations, typeNames } from '../read/schema.ts';
 
+/** Advice that ends the message about an unknown property of an object. */
+export const adviceKeyword = 'x-unknown-property-words';
+
 /** Prepares every component schema for Ajv. */
 export function prepareAll(schemas: JsonObject): JsonObject {
   return Object.fromEntries(
@@ -36,6 +39,7 @@ const components = '#/components/schemas/';
 export function prepare(schema: JsonObject, root: string): JsonObject {
   const prepared: Record<string, JsonValue> = {};
   for (const [key, value] of Object.entries(schema)) {
+    if (key === adviceKeyword && value !== undefined) prepared[key] = value;
     if (value === undefined || annotations.has(key) || key.startsWith('x-')) continue;
     if (key === 'format' && typeNames.has(value)) continue;
     if (key === '$ref') prepared.$ref = refer(String(value), root);

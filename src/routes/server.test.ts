@@ -132,6 +132,20 @@ describe('paths and methods', () => {
     async (path) => expect(await code(await send('GET', path))).toBe('404 not-found'),
   );
 
+  test.each([
+    ['/_search', 'To search, send the query to POST /v1/search.'],
+    ['/plans/_search?size=1', 'To search, send the query to POST /v1/search.'],
+    ['/search', 'The path lacks /v1. Use /v1/search.'],
+    ['/plans/a%2Fb/revisions', 'The path lacks /v1. Use /v1/plans/{objectId}/revisions.'],
+    ['/v1/v1/plans', 'The path repeats /v1. Use /v1/plans.'],
+    ['/v1/plans/', 'Remove the trailing slash, or add the missing ID.'],
+    ['/v1/plans/a/b', 'If an ID in the path contains a slash, encode it as %2F.'],
+    ['/nothing', 'If an ID in the path contains a slash, encode it as %2F.'],
+  ])('the 404 for %s advises: %s', async (path, advice) => {
+    const detail = `There is no operation at this path. ${advice}`;
+    expect(await readProblem(await send('POST', path, json, '{}'))).toMatchObject({ status: 404, detail });
+  });
+
   // Sent raw, because clients may remove the empty segment.
   test('does not ignore an empty path segment', async () => {
     expect(await sendRaw(raw('//livez'), answered(1))).toStartWith('HTTP/1.1 404');
@@ -388,6 +402,16 @@ describe('request bodies', () => {
         ),
       },
     ]);
+  });
+
+  test.each([
+    ['a plan', true, '/v1/plans', { ...plan, color: 'red' }],
+    ['a child', false, '/v1/plans', { ...plan, planCostShares: { ...plan.planCostShares, color: 'red' } }],
+    ['a query', false, '/v1/search', { query: { term: { color: 'red' } } }],
+  ])('with an unknown property in %s are pointed to attributes: %p', async (_, isAdvised, path, body) => {
+    const { errors } = await readProblem(await send('POST', path, json, JSON.stringify(body)));
+    const { detail } = errors.find(({ pointer }) => pointer.endsWith('/color'));
+    expect(detail.includes('; put your own properties in "attributes"')).toBe(isAdvised);
   });
 
   test('may have the maximum length, and return 413 beyond it', async () => {

@@ -8,6 +8,7 @@ import type { Handlers } from './generated/handlers.ts';
 import { createRoutes } from './generated/routes.ts';
 import type { ProtocolOptions } from './protocol.ts';
 import { createWriter } from './response-writer.ts';
+import { explainUnknownPath } from './unknown-path.ts';
 
 export interface ServerOptions<Context>
   extends Omit<ProtocolOptions, 'onViolation' | 'isClosing' | 'idleTimeout' | 'isLast'> {
@@ -117,10 +118,7 @@ export function createServer<Context>({
         const url = plainUrl(sent);
         // Decode only once: `%%31%31` would decode to `%11`, and that again.
         if (url !== sent && plainUrl(url) === url) return routeAs(url, request);
-        const advice = new URL(url).pathname.endsWith('/')
-          ? 'Remove the trailing slash, or add the missing ID.'
-          : 'If an ID in the path contains a slash, encode it as %2F.';
-        const detail = `There is no operation at this path. ${advice}`;
+        const detail = explainUnknownPath(new URL(url).pathname, routePaths);
         return write(call, set, problem('not-found', { detail }));
       }
       // Routes answer their own errors, except when no response could be created from their answer.
@@ -131,6 +129,7 @@ export function createServer<Context>({
   if (corsOrigins.length > 0) app.use(cors(corsOrigins));
   app.use(createRoutes(handlers, context, options));
   if (documentation !== undefined) app.use(documentation(options));
+  const routePaths = [...new Set(app.routes.map(({ path }) => path))];
   return {
     fetch: (request) => app.fetch(request),
     contractViolations: () => contractViolations,

@@ -148,7 +148,7 @@ function detailOf({ keyword, params, message }, patternWords) {
     case "dependentRequired":
       return `is required together with ${params.property}`;
     case "additionalProperties":
-      return params.allowed.length > 0 ? `is not an allowed property; allowed properties are ${params.allowed.join(", ")}` : "is not an allowed property";
+      return describeUnknown(params);
     case "type":
       return `must be ${[params.type].flat().map(withArticle).join(" or ")}`;
     case "const":
@@ -183,6 +183,14 @@ function detailOf({ keyword, params, message }, patternWords) {
     default:
       return message;
   }
+}
+function describeUnknown({ allowed, advice }) {
+  const parts = ["is not an allowed property"];
+  if (allowed.length > 0)
+    parts.push(`allowed properties are ${allowed.join(", ")}`);
+  if (advice !== undefined)
+    parts.push(advice);
+  return parts.join("; ");
 }
 function withArticle(type) {
   if (type === "null")

@@ -362,7 +362,7 @@ function detailOf({ keyword, params, message }, patternWords) {
     case "dependentRequired":
       return `is required together with ${params.property}`;
     case "additionalProperties":
-      return params.allowed.length > 0 ? `is not an allowed property; allowed properties are ${params.allowed.join(", ")}` : "is not an allowed property";
+      return describeUnknown(params);
     case "type":
       return `must be ${[params.type].flat().map(withArticle).join(" or ")}`;
     case "const":
@@ -397,6 +397,14 @@ function detailOf({ keyword, params, message }, patternWords) {
     default:
       return message;
   }
+}
+function describeUnknown({ allowed, advice }) {
+  const parts = ["is not an allowed property"];
+  if (allowed.length > 0)
+    parts.push(`allowed properties are ${allowed.join(", ")}`);
+  if (advice !== undefined)
+    parts.push(advice);
+  return parts.join("; ");
 }
 function withArticle(type) {
   if (type === "null")
@@ -813,7 +821,7 @@ function validate347(data, { instancePath = "", parentData, parentDataProperty, 
   validate347.errors = vErrors;
   return errors === 0;
 }
-var schema21 = { "type": "object", "additionalProperties": false, "required": ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate"], "properties": { "planCostShares": { "$ref": "#/$defs/MemberCostShare" }, "linkedPlanServices": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/PlanService" } } }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "plan" }, "planType": { "type": "string", "minLength": 1, "maxLength": 64, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "planName": { "type": "string", "minLength": 1, "maxLength": 1000, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "issuer": { "type": "string", "minLength": 1, "maxLength": 255, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "validFrom": { "$ref": "#/$defs/Day" }, "validTo": { "$ref": "#/$defs/Day" }, "state": { "$ref": "#/$defs/State" }, "market": { "$ref": "#/$defs/Label" }, "metalLevel": { "$ref": "#/$defs/Label" }, "documents": { "$ref": "#/$defs/Documents" }, "attributes": { "$ref": "#/$defs/Attributes" }, "premiums": { "type": "array", "maxItems": 500, "if": { "minItems": 501 }, "else": { "items": { "$ref": "#/$defs/Premium" } } }, "ehbShare": { "type": "number", "minimum": 0, "maximum": 1 }, "offeredTo": { "type": "string", "enum": ["adults", "children"] }, "birthCost": { "$ref": "#/$defs/Amount" }, "diabetesCost": { "$ref": "#/$defs/Amount" }, "fractureCost": { "$ref": "#/$defs/Amount" }, "benefits": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/Benefit" } } } } };
+var schema21 = { "type": "object", "additionalProperties": false, "required": ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate"], "x-unknown-property-words": 'put your own properties in "attributes", with strings as values', "properties": { "planCostShares": { "$ref": "#/$defs/MemberCostShare" }, "linkedPlanServices": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/PlanService" } } }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "plan" }, "planType": { "type": "string", "minLength": 1, "maxLength": 64, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "planName": { "type": "string", "minLength": 1, "maxLength": 1000, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "issuer": { "type": "string", "minLength": 1, "maxLength": 255, "pattern": "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "validFrom": { "$ref": "#/$defs/Day" }, "validTo": { "$ref": "#/$defs/Day" }, "state": { "$ref": "#/$defs/State" }, "market": { "$ref": "#/$defs/Label" }, "metalLevel": { "$ref": "#/$defs/Label" }, "documents": { "$ref": "#/$defs/Documents" }, "attributes": { "$ref": "#/$defs/Attributes" }, "premiums": { "type": "array", "maxItems": 500, "if": { "minItems": 501 }, "else": { "items": { "$ref": "#/$defs/Premium" } } }, "ehbShare": { "type": "number", "minimum": 0, "maximum": 1 }, "offeredTo": { "type": "string", "enum": ["adults", "children"] }, "birthCost": { "$ref": "#/$defs/Amount" }, "diabetesCost": { "$ref": "#/$defs/Amount" }, "fractureCost": { "$ref": "#/$defs/Amount" }, "benefits": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/Benefit" } } } } };
 var schema22 = { "type": "object", "additionalProperties": false, "required": ["deductible", "_org", "copay", "objectId", "objectType"], "properties": { "deductible": { "$ref": "#/$defs/Amount" }, "copay": { "$ref": "#/$defs/Amount" }, "_org": { "$ref": "#/$defs/Org" }, "objectId": { "$ref": "#/$defs/ObjectId" }, "objectType": { "type": "string", "const": "membercostshare" }, "familyDeductible": { "$ref": "#/$defs/Amount" }, "drugDeductible": { "$ref": "#/$defs/Amount" }, "familyDrugDeductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/Amount" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/Amount" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/Amount" }, "otherTiers": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "$ref": "#/$defs/PlanTier" } } } } };
 function validate15(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -2240,7 +2248,7 @@ function validate80(data, { instancePath = "", parentData, parentDataProperty, r
     }
     for (const key0 of Object.keys(data)) {
       if (!func3.call(schema21.properties, key0)) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "documents", "attributes", "premiums", "ehbShare", "offeredTo", "birthCost", "diabetesCost", "fractureCost", "benefits"] }, message: "must NOT have additional properties" });
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "documents", "attributes", "premiums", "ehbShare", "offeredTo", "birthCost", "diabetesCost", "fractureCost", "benefits"], advice: 'put your own properties in "attributes", with strings as values' }, message: "must NOT have additional properties" });
       }
     }
     if (data.planCostShares !== undefined && func3.call(data, "planCostShares")) {
@@ -2251,25 +2259,25 @@ function validate80(data, { instancePath = "", parentData, parentDataProperty, r
     }
     if (data.linkedPlanServices !== undefined && func3.call(data, "linkedPlanServices")) {
       let data1 = data.linkedPlanServices;
-      const _errs5 = errors;
-      let valid1 = true;
       const _errs6 = errors;
+      let valid1 = true;
+      const _errs7 = errors;
       if (Array.isArray(data1)) {
         if (data1.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid0 = _errs6 === errors;
-      errors = _errs5;
+      var _valid0 = _errs7 === errors;
+      errors = _errs6;
       if (vErrors !== null) {
-        if (_errs5) {
-          vErrors.length = _errs5;
+        if (_errs6) {
+          vErrors.length = _errs6;
         } else {
           vErrors = null;
         }
       }
       if (!_valid0) {
-        const _errs7 = errors;
+        const _errs8 = errors;
         if (Array.isArray(data1)) {
           const len0 = data1.length;
           for (let i0 = 0;i0 < len0; i0++) {
@@ -2279,7 +2287,7 @@ function validate80(data, { instancePath = "", parentData, parentDataProperty, r
             }
           }
         }
-        var _valid0 = _errs7 === errors;
+        var _valid0 = _errs8 === errors;
         valid1 = _valid0;
       }
       if (!valid1) {
@@ -2352,10 +2360,10 @@ function validate80(data, { instancePath = "", parentData, parentDataProperty, r
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
       let data7 = data.creationDate;
-      const _errs22 = errors;
+      const _errs23 = errors;
       let valid7 = false;
       const _mark0 = errors;
-      const _errs23 = errors;
+      const _errs24 = errors;
       if (typeof data7 === "string") {
         if (!pattern18.test(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
@@ -2363,10 +2371,10 @@ function validate80(data, { instancePath = "", parentData, parentDataProperty, r
       } else {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
-      var _valid1 = _errs23 === errors;
+      var _valid1 = _errs24 === errors;
       valid7 = valid7 || _valid1;
       const _mark1 = errors;
-      const _errs25 = errors;
+      const _errs26 = errors;
       if (typeof data7 === "string") {
         if (!pattern19.test(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
@@ -2374,15 +2382,15 @@ function validate80(data, { instancePath = "", parentData, parentDataProperty, r
       } else {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
-      var _valid2 = _errs25 === errors;
+      var _valid2 = _errs26 === errors;
       valid7 = valid7 || _valid2;
       const _mark2 = errors;
       if (!valid7) {
         const _chosen0 = func92(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
-        errors = _errs22;
+        errors = _errs23;
         if (vErrors !== null) {
-          if (_errs22) {
-            vErrors.length = _errs22;
+          if (_errs23) {
+            vErrors.length = _errs23;
           } else {
             vErrors = null;
           }
@@ -2394,10 +2402,10 @@ function validate80(data, { instancePath = "", parentData, parentDataProperty, r
           errors = vErrors.length;
         }
       } else {
-        errors = _errs22;
+        errors = _errs23;
         if (vErrors !== null) {
-          if (_errs22) {
-            vErrors.length = _errs22;
+          if (_errs23) {
+            vErrors.length = _errs23;
           } else {
             vErrors = null;
           }
@@ -2532,7 +2540,7 @@ function validate80(data, { instancePath = "", parentData, parentDataProperty, r
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "maxProperties", params: { limit: 20 }, message: "must NOT have more than 20 properties" });
         }
         for (const key1 of Object.keys(data16)) {
-          const _errs51 = errors;
+          const _errs52 = errors;
           if (typeof key1 === "string") {
             if (func0(key1) > 64) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters", propertyName: key1 });
@@ -2546,7 +2554,7 @@ function validate80(data, { instancePath = "", parentData, parentDataProperty, r
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "type", params: { type: "string" }, message: "must be string", propertyName: key1 });
           }
-          var valid14 = _errs51 === errors;
+          var valid14 = _errs52 === errors;
           if (!valid14) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "propertyNames", params: { propertyName: key1 }, message: "property name must be valid" });
           }
@@ -2575,7 +2583,7 @@ function validate80(data, { instancePath = "", parentData, parentDataProperty, r
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "maxProperties", params: { limit: 100 }, message: "must NOT have more than 100 properties" });
         }
         for (const key3 of Object.keys(data18)) {
-          const _errs59 = errors;
+          const _errs60 = errors;
           if (typeof key3 === "string") {
             if (func0(key3) > 64) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters", propertyName: key3 });
@@ -2589,7 +2597,7 @@ function validate80(data, { instancePath = "", parentData, parentDataProperty, r
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "type", params: { type: "string" }, message: "must be string", propertyName: key3 });
           }
-          var valid17 = _errs59 === errors;
+          var valid17 = _errs60 === errors;
           if (!valid17) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "propertyNames", params: { propertyName: key3 }, message: "property name must be valid" });
           }
@@ -2616,25 +2624,25 @@ function validate80(data, { instancePath = "", parentData, parentDataProperty, r
     }
     if (data.premiums !== undefined && func3.call(data, "premiums")) {
       let data20 = data.premiums;
-      const _errs66 = errors;
-      let valid19 = true;
       const _errs67 = errors;
+      let valid19 = true;
+      const _errs68 = errors;
       if (Array.isArray(data20)) {
         if (data20.length < 501) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid3 = _errs67 === errors;
-      errors = _errs66;
+      var _valid3 = _errs68 === errors;
+      errors = _errs67;
       if (vErrors !== null) {
-        if (_errs66) {
-          vErrors.length = _errs66;
+        if (_errs67) {
+          vErrors.length = _errs67;
         } else {
           vErrors = null;
         }
       }
       if (!_valid3) {
-        const _errs68 = errors;
+        const _errs69 = errors;
         if (Array.isArray(data20)) {
           const len1 = data20.length;
           for (let i1 = 0;i1 < len1; i1++) {
@@ -2644,7 +2652,7 @@ function validate80(data, { instancePath = "", parentData, parentDataProperty, r
             }
           }
         }
-        var _valid3 = _errs68 === errors;
+        var _valid3 = _errs69 === errors;
         valid19 = _valid3;
       }
       if (!valid19) {
@@ -2712,25 +2720,25 @@ function validate80(data, { instancePath = "", parentData, parentDataProperty, r
     }
     if (data.benefits !== undefined && func3.call(data, "benefits")) {
       let data27 = data.benefits;
-      const _errs85 = errors;
-      let valid25 = true;
       const _errs86 = errors;
+      let valid25 = true;
+      const _errs87 = errors;
       if (Array.isArray(data27)) {
         if (data27.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid4 = _errs86 === errors;
-      errors = _errs85;
+      var _valid4 = _errs87 === errors;
+      errors = _errs86;
       if (vErrors !== null) {
-        if (_errs85) {
-          vErrors.length = _errs85;
+        if (_errs86) {
+          vErrors.length = _errs86;
         } else {
           vErrors = null;
         }
       }
       if (!_valid4) {
-        const _errs87 = errors;
+        const _errs88 = errors;
         if (Array.isArray(data27)) {
           const len2 = data27.length;
           for (let i2 = 0;i2 < len2; i2++) {
@@ -2740,7 +2748,7 @@ function validate80(data, { instancePath = "", parentData, parentDataProperty, r
             }
           }
         }
-        var _valid4 = _errs87 === errors;
+        var _valid4 = _errs88 === errors;
         valid25 = _valid4;
       }
       if (!valid25) {
@@ -10997,7 +11005,7 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
     }
     for (const key0 of Object.keys(data)) {
       if (!func3.call(schema21.properties, key0)) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "documents", "attributes", "premiums", "ehbShare", "offeredTo", "birthCost", "diabetesCost", "fractureCost", "benefits"] }, message: "must NOT have additional properties" });
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["planCostShares", "linkedPlanServices", "_org", "objectId", "objectType", "planType", "creationDate", "planName", "issuer", "planYear", "validFrom", "validTo", "state", "market", "metalLevel", "documents", "attributes", "premiums", "ehbShare", "offeredTo", "birthCost", "diabetesCost", "fractureCost", "benefits"], advice: 'put your own properties in "attributes", with strings as values' }, message: "must NOT have additional properties" });
       }
     }
     if (data.planCostShares !== undefined && func3.call(data, "planCostShares")) {
@@ -11008,25 +11016,25 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
     }
     if (data.linkedPlanServices !== undefined && func3.call(data, "linkedPlanServices")) {
       let data1 = data.linkedPlanServices;
-      const _errs5 = errors;
-      let valid1 = true;
       const _errs6 = errors;
+      let valid1 = true;
+      const _errs7 = errors;
       if (Array.isArray(data1)) {
         if (data1.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid0 = _errs6 === errors;
-      errors = _errs5;
+      var _valid0 = _errs7 === errors;
+      errors = _errs6;
       if (vErrors !== null) {
-        if (_errs5) {
-          vErrors.length = _errs5;
+        if (_errs6) {
+          vErrors.length = _errs6;
         } else {
           vErrors = null;
         }
       }
       if (!_valid0) {
-        const _errs7 = errors;
+        const _errs8 = errors;
         if (Array.isArray(data1)) {
           const len0 = data1.length;
           for (let i0 = 0;i0 < len0; i0++) {
@@ -11036,7 +11044,7 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
             }
           }
         }
-        var _valid0 = _errs7 === errors;
+        var _valid0 = _errs8 === errors;
         valid1 = _valid0;
       }
       if (!valid1) {
@@ -11109,10 +11117,10 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
     }
     if (data.creationDate !== undefined && func3.call(data, "creationDate")) {
       let data7 = data.creationDate;
-      const _errs22 = errors;
+      const _errs23 = errors;
       let valid7 = false;
       const _mark0 = errors;
-      const _errs23 = errors;
+      const _errs24 = errors;
       if (typeof data7 === "string") {
         if (!pattern18.test(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" }, message: 'must match pattern "' + "^(?:(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))-(?!0000)[0-9]{4}|02-29-(?!0000)(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00))$" + '"' });
@@ -11120,10 +11128,10 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
       } else {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
-      var _valid1 = _errs23 === errors;
+      var _valid1 = _errs24 === errors;
       valid7 = valid7 || _valid1;
       const _mark1 = errors;
-      const _errs25 = errors;
+      const _errs26 = errors;
       if (typeof data7 === "string") {
         if (!pattern19.test(data7)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "pattern", params: { pattern: "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" }, message: 'must match pattern "' + "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$" + '"' });
@@ -11131,15 +11139,15 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
       } else {
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/creationDate", keyword: "type", params: { type: "string" }, message: "must be string" });
       }
-      var _valid2 = _errs25 === errors;
+      var _valid2 = _errs26 === errors;
       valid7 = valid7 || _valid2;
       const _mark2 = errors;
       if (!valid7) {
         const _chosen0 = func92(data7, instancePath + "/creationDate", vErrors, [_mark0, _mark1, _mark2]);
-        errors = _errs22;
+        errors = _errs23;
         if (vErrors !== null) {
-          if (_errs22) {
-            vErrors.length = _errs22;
+          if (_errs23) {
+            vErrors.length = _errs23;
           } else {
             vErrors = null;
           }
@@ -11151,10 +11159,10 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
           errors = vErrors.length;
         }
       } else {
-        errors = _errs22;
+        errors = _errs23;
         if (vErrors !== null) {
-          if (_errs22) {
-            vErrors.length = _errs22;
+          if (_errs23) {
+            vErrors.length = _errs23;
           } else {
             vErrors = null;
           }
@@ -11289,7 +11297,7 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "maxProperties", params: { limit: 20 }, message: "must NOT have more than 20 properties" });
         }
         for (const key1 of Object.keys(data16)) {
-          const _errs51 = errors;
+          const _errs52 = errors;
           if (typeof key1 === "string") {
             if (func0(key1) > 64) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters", propertyName: key1 });
@@ -11303,7 +11311,7 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "type", params: { type: "string" }, message: "must be string", propertyName: key1 });
           }
-          var valid14 = _errs51 === errors;
+          var valid14 = _errs52 === errors;
           if (!valid14) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/documents", keyword: "propertyNames", params: { propertyName: key1 }, message: "property name must be valid" });
           }
@@ -11332,7 +11340,7 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "maxProperties", params: { limit: 100 }, message: "must NOT have more than 100 properties" });
         }
         for (const key3 of Object.keys(data18)) {
-          const _errs59 = errors;
+          const _errs60 = errors;
           if (typeof key3 === "string") {
             if (func0(key3) > 64) {
               errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "maxLength", params: { limit: 64 }, message: "must NOT have more than 64 characters", propertyName: key3 });
@@ -11346,7 +11354,7 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
           } else {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "type", params: { type: "string" }, message: "must be string", propertyName: key3 });
           }
-          var valid17 = _errs59 === errors;
+          var valid17 = _errs60 === errors;
           if (!valid17) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/attributes", keyword: "propertyNames", params: { propertyName: key3 }, message: "property name must be valid" });
           }
@@ -11373,25 +11381,25 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
     }
     if (data.premiums !== undefined && func3.call(data, "premiums")) {
       let data20 = data.premiums;
-      const _errs66 = errors;
-      let valid19 = true;
       const _errs67 = errors;
+      let valid19 = true;
+      const _errs68 = errors;
       if (Array.isArray(data20)) {
         if (data20.length < 501) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid3 = _errs67 === errors;
-      errors = _errs66;
+      var _valid3 = _errs68 === errors;
+      errors = _errs67;
       if (vErrors !== null) {
-        if (_errs66) {
-          vErrors.length = _errs66;
+        if (_errs67) {
+          vErrors.length = _errs67;
         } else {
           vErrors = null;
         }
       }
       if (!_valid3) {
-        const _errs68 = errors;
+        const _errs69 = errors;
         if (Array.isArray(data20)) {
           const len1 = data20.length;
           for (let i1 = 0;i1 < len1; i1++) {
@@ -11401,7 +11409,7 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
             }
           }
         }
-        var _valid3 = _errs68 === errors;
+        var _valid3 = _errs69 === errors;
         valid19 = _valid3;
       }
       if (!valid19) {
@@ -11469,25 +11477,25 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
     }
     if (data.benefits !== undefined && func3.call(data, "benefits")) {
       let data27 = data.benefits;
-      const _errs85 = errors;
-      let valid25 = true;
       const _errs86 = errors;
+      let valid25 = true;
+      const _errs87 = errors;
       if (Array.isArray(data27)) {
         if (data27.length < 1001) {
           errors = (vErrors ??= []).push({});
         }
       }
-      var _valid4 = _errs86 === errors;
-      errors = _errs85;
+      var _valid4 = _errs87 === errors;
+      errors = _errs86;
       if (vErrors !== null) {
-        if (_errs85) {
-          vErrors.length = _errs85;
+        if (_errs86) {
+          vErrors.length = _errs86;
         } else {
           vErrors = null;
         }
       }
       if (!_valid4) {
-        const _errs87 = errors;
+        const _errs88 = errors;
         if (Array.isArray(data27)) {
           const len2 = data27.length;
           for (let i2 = 0;i2 < len2; i2++) {
@@ -11497,7 +11505,7 @@ function validate1479(data, { instancePath = "", parentData, parentDataProperty,
             }
           }
         }
-        var _valid4 = _errs87 === errors;
+        var _valid4 = _errs88 === errors;
         valid25 = _valid4;
       }
       if (!valid25) {
