@@ -22,7 +22,6 @@ import { Finder } from './shop/finder/finder.tsx';
 import { hasInsurance, site } from './site.ts';
 import { Glossary } from './ui/glossary.tsx';
 import { OnDemand } from './ui/on-demand.tsx';
-import { OutLink } from './ui/parts.tsx';
 import type { ViewComponent } from './ui/view-components.ts';
 import { findSection, findView, maySee, views } from './views.ts';
 
@@ -63,7 +62,9 @@ function App(props: { readonly failure: string | undefined }) {
         {isAllowed ? (
           <View key={countErasures()} query={query} />
         ) : maySee(audience, { ...visitor, isSignedIn: true }) ? (
-          <SignIn onClick={startSignIn} />
+          <OnDemand load={() => import('./sign-in/welcome.tsx')}>
+            {({ Welcome }) => <Welcome query={query} onSignIn={startSignIn} />}
+          </OnDemand>
         ) : (
           <OnDemand load={() => import('./unavailable.tsx')}>
             {({ Unavailable }) => <Unavailable needsServer={audience === 'staff'} />}
@@ -104,21 +105,6 @@ function LoadedView(props: { readonly script: keyof typeof scripts; readonly que
     return Component && <Component query={props.query} />;
   };
   return <OnDemand<Parameters<typeof show>[0]> load={scripts[props.script]}>{show}</OnDemand>;
-}
-
-function SignIn({ onClick }: { readonly onClick: () => void }) {
-  return (
-    <div class="card empty welcome">
-      <h1>{hasInsurance ? t('Find a health plan') : 'Plans'}</h1>
-      {isFramed ? (
-        <OutLink href={location.href}>{t('Open this page in a new tab to sign in')}</OutLink>
-      ) : (
-        <button class="go" type="button" onClick={onClick}>
-          {t('Sign in')}
-        </button>
-      )}
-    </div>
-  );
 }
 
 /** A top-level `await` would keep the bundler from putting shared code into this script. */

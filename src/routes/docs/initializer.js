@@ -4,6 +4,55 @@
  */
 const { clientId, scopes } = document.currentScript.dataset;
 
+/** See `sections.ts`. */
+const sections = JSON.parse(document.currentScript.dataset.sections);
+const findSection = (operationId) => sections.find(({ operationIds }) => operationIds.includes(operationId));
+
+/** Swagger UI groups operations by their tags, so its copy of the contract gets the sections as tags. */
+const sectionsAsTags = () => ({
+  statePlugins: {
+    spec: {
+      wrapActions: {
+        updateJsonSpec: (update) => (contract) => {
+          const operations = Object.values(contract.paths)
+            .flatMap(Object.values)
+            .filter(({ operationId }) => operationId !== undefined);
+          for (const operation of operations) {
+            const section = findSection(operation.operationId);
+            if (section !== undefined) operation.tags = [section.name];
+          }
+          // With INSURANCE=off, one section has no operations.
+          const tags = sections.filter(({ name }) =>
+            operations.some((operation) => operation.tags.includes(name)),
+          );
+          return update({ ...contract, tags });
+        },
+      },
+    },
+  },
+});
+
+const order = sections.flatMap(({ operationIds }) => operationIds);
+function findPosition(entry) {
+  const position = order.indexOf(entry.getIn(['operation', 'operationId']));
+  return position < 0 ? order.length : position;
+}
+
+/** These tags of the contract have no section, so a link to one leads to its main operation. */
+const mainOperations = new Map([
+  ['search', 'searchPlans'],
+  ['feed', 'changes'],
+  ['quotes', 'createQuote'],
+]);
+
+/** A link may name a tag of the contract, as in `#/search/searchPlans`, but Swagger UI only knows the sections. */
+function redirectLink() {
+  const [tag, named] = location.hash.replace(/^#!?\/?/, '').split('/');
+  const operationId = named || mainOperations.get(tag);
+  const section = findSection(operationId);
+  if (section !== undefined) history.replaceState(null, '', `#/${section.name}/${operationId}`);
+}
+
 /** Links to the contract itself, instead of the copy that Swagger UI shows. */
 const contractLinks = () => ({
   wrapComponents: {
@@ -75,13 +124,15 @@ document.adoptedStyleSheets.push(styles);
 const createSwaggerUi = window.SwaggerUIBundle;
 
 window.SwaggerUIBundle = (options) => {
+  redirectLink();
   const ui = createSwaggerUi({
     ...options,
     // The plugin's URL is relative, and would be wrong under /docs/.
     url: '/docs/openapi.json',
     oauth2RedirectUrl: new URL('/docs/oauth2-redirect.html', location.href).href,
     presets: [createSwaggerUi.presets.apis],
-    plugins: [contractLinks, issuerParameters, plainLongTexts, ndjsonExamples],
+    operationsSorter: (one, other) => findPosition(one) - findPosition(other),
+    plugins: [sectionsAsTags, contractLinks, issuerParameters, plainLongTexts, ndjsonExamples],
     layout: 'BaseLayout',
   });
   // A public client has no secret, but uses PKCE (RFC 7636).

@@ -2,6 +2,7 @@ import { swagger } from '@elysiajs/swagger';
 import type { SignIn } from '../../auth/sign-in.ts';
 import type { SiteConfig } from '../../config/site-config.ts';
 import type { ContractDocument } from './contract.ts';
+import { sections } from './sections.ts';
 
 /** How a page signs users in. */
 interface SignInOptions {
@@ -23,7 +24,7 @@ const text = Bun.escapeHTML;
 /**
  * Creates the page with Elysia's plugin for Swagger UI, and the script that starts it. The plugin would load Swagger UI
  * from a public server, and start it with a script within the page. Here both are files of this server, which a strict
- * policy allows. `initializer.js` adds sign-in.
+ * policy allows. `initializer.js` adds sign-in and the sections.
  */
 export async function createPage({ info }: ContractDocument, { clientId, scopes }: SignInOptions) {
   const { title, summary = title } = info;
@@ -48,7 +49,7 @@ export async function createPage({ info }: ContractDocument, { clientId, scopes 
   if (begin < 0 || end < 0) throw new Error('the page of the plugin has no script');
   const script = page.slice(begin + '<script>'.length, end);
   const inline = page.slice(begin, end + '</script>'.length);
-  const settings = `data-client-id="${text(clientId)}" data-scopes="${text(scopes.join(' '))}"`;
+  const settings = `data-client-id="${text(clientId)}" data-scopes="${text(scopes.join(' '))}" data-sections="${text(JSON.stringify(sections))}"`;
   const html = page
     .replace(/https:\/\/unpkg\.com\/swagger-ui-dist@[^/"]*\//, `${path}/`)
     .replace(

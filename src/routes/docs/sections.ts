@@ -1,0 +1,76 @@
+interface Section {
+  readonly name: string;
+  readonly description: string;
+  readonly operationIds: readonly string[];
+}
+
+/**
+ * The sections of Swagger UI. `initializer.js` applies them in the browser. The contract keeps its own tags, because
+ * generated clients name their classes after them. An operation that is not listed here appears last under its tag.
+ *
+ * The examples must work from top to bottom: the search finds the example plan before it is deleted, and
+ * `undoRevision` brings the plan back for the operations below it.
+ */
+export const sections: readonly Section[] = [
+  {
+    name: 'plans',
+    description: 'Create, read, change, search, and delete plans.',
+    operationIds: [
+      'createPlan',
+      'getPlan',
+      'replacePlan',
+      'patchPlan',
+      'searchPlans',
+      'deletePlan',
+      'listPlans',
+      'getObject',
+      'suggest',
+    ],
+  },
+  {
+    name: 'history',
+    description: 'Read, compare, and undo revisions, and follow all changes.',
+    operationIds: [
+      'listRevisions',
+      'getRevision',
+      'getBase',
+      'undoRevision',
+      'getDifference',
+      'listAllRevisions',
+      'changes',
+      'getManifest',
+    ],
+  },
+  {
+    name: 'bulk',
+    description: 'Write and read many plans at once.',
+    operationIds: ['createTransaction', 'importPlans', 'exportPlans', 'listChangeSets'],
+  },
+  {
+    name: 'sign-in',
+    description: 'Find out how to get a token, and what yours allows.',
+    operationIds: ['getMe', 'getSignIn'],
+  },
+  {
+    name: 'operations',
+    description: 'Check the health of the service, and maintain it.',
+    operationIds: ['getLiveness', 'getReadiness', 'getMetrics', 'getIndexing'],
+  },
+  {
+    name: 'insurance',
+    description: 'Quote plans, and manage markets and drug lists.',
+    operationIds: [
+      'createQuote',
+      'createGroupQuote',
+      'findPlaces',
+      'listPositions',
+      'getFindings',
+      'getMarket',
+      'declareMarket',
+      'replaceDrugLists',
+      'getDrugLists',
+      'replaceDrugNames',
+      'getDrugNames',
+    ],
+  },
+];
