@@ -32,7 +32,7 @@ function describeAvailability(name: string): string {
   return Object.hasOwn(userCommands, name) ? '' : ' (only in a checkout)';
 }
 
-const processes = '../operate/troubleshoot.md#planbase-processes';
+const processes = '../operate/processes.md';
 
 /** The list leads to these pages instead of to a section that would repeat them. */
 const guides: Readonly<Record<string, string>> = {
@@ -46,7 +46,7 @@ const guides: Readonly<Record<string, string>> = {
   bench: '../develop/performance.md',
   pact: '../store/pacts.md',
   watch: '../../CONTRIBUTING.md#work-on-the-service',
-  page: '../../CONTRIBUTING.md#work-on-the-page',
+  page: '../../CONTRIBUTING.md#work-on-the-web-app',
   model: '../../workshop/model/README.md',
 };
 

@@ -5189,7 +5189,7 @@ export interface components {
          */
         CacheControl: string;
         /**
-         * @description The position to continue after: a `Change-Token`, the `position` of a change or the ID of an event. Omit it to start with the oldest change that is still retained. Older changes are gone, so use `exportPlans` to start a full copy. A position that is too old returns 410.
+         * @description The position to continue after: a `Change-Token`, the `position` of a change or the ID of an event. Omit it to start with the store's very first change. If the changes after the position are no longer retained, the response is 410, so use `exportPlans` to start a full copy.
          * @example 1511222400000000
          */
         Since: components["schemas"]["Position"];
@@ -7150,7 +7150,7 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description The position to continue after: a `Change-Token`, the `position` of a change or the ID of an event. Omit it to start with the oldest change that is still retained. Older changes are gone, so use `exportPlans` to start a full copy. A position that is too old returns 410.
+                 * @description The position to continue after: a `Change-Token`, the `position` of a change or the ID of an event. Omit it to start with the store's very first change. If the changes after the position are no longer retained, the response is 410, so use `exportPlans` to start a full copy.
                  * @example 1511222400000000
                  */
                 since?: components["parameters"]["Since"];
