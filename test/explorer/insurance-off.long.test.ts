@@ -8,7 +8,7 @@ afterAll(close);
 
 test('the page starts at Plans, and offers no quotes', async () => {
   await page.goto(`${url}/explore`);
-  await page.getByRole('heading', { name: 'Plans' }).waitFor();
+  await page.getByRole('heading', { name: 'Store and search plans' }).waitFor();
   // The issuer redirects only to the instance's own API.
   await page.evaluate(`sessionStorage.setItem('token', '${headers.authorization.replace('Bearer ', '')}')`);
   await page.reload();
