@@ -16,7 +16,10 @@ export interface Link {
   readonly copyOf?: number;
 }
 
-/** Whether the store as a whole had already lost a revision when it committed a later one, which is infinite for now. */
+/**
+ * Whether the store as a whole had already lost a revision when it committed a later one. Pass `Infinity` as `later` to
+ * ask about the present.
+ */
 export type WasSkipped = (revision: number, later: number) => boolean;
 
 export class Lineage {

@@ -1,5 +1,5 @@
 /** Reads the backup that a folder already has, so that the next one is no worse. */
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { HistoryDocument } from '../../es/history-index.ts';
 import { toShellWord } from '../../lib/shell-word.ts';
 import { program } from '../../lib/terminal/program.ts';
@@ -46,5 +46,8 @@ export async function* readRevisions(
 
 export function adviseNewFolder(folder: string): string {
   const minute = new Date().toISOString().slice(0, 16).replace(':', '');
-  return `To back up to a new folder, run: ${program} backup ${toShellWord(`${folder}-${minute}`)}`;
+  const advice = `To back up to a new folder, run: ${program} backup ${toShellWord(`${folder}-${minute}`)}`;
+  // Compose mounts the folder itself at /backup, and nothing beside it is writable.
+  const mayBeMounted = dirname(folder) === '/';
+  return mayBeMounted ? `${advice}\nIn a container, mount a new folder at ${folder} instead.` : advice;
 }
