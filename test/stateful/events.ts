@@ -137,6 +137,10 @@ async function loseWrites(store: DamagedStore, forEach: ForEach, lose: () => Pro
   await store.mustRun(recover, '--accept');
   await checkQuiet(store, forEach);
   await endDamage(store, forEach);
+  // The operator has given up the lost deletions, so those plans must come back after a later loss.
+  await forEach((org) => {
+    for (const id of org.state.keys()) org.deletions.delete(id);
+  });
 }
 
 async function readLinks(org: Org) {

@@ -36,8 +36,11 @@ async function runImport(org: Org, kind: string, make, interruptsOneIn: number) 
   if (!isFinished) org.interrupted.set(kind, { ...job, isDisturbed: writes.some(({ after }) => !after) });
   // The counts of a resumed import include its first part.
   else if (!said.includes('Resuming'))
-    for (const [outcome, count] of Object.entries(countWrites(writes)))
-      check(org, 'counts', Number(said.match(` (\\d+) ${outcome}`)?.[1] ?? 0) === count, outcome);
+    for (const [outcome, count] of Object.entries(countWrites(writes))) {
+      // A slow import also prints its progress, so only the last count is final.
+      const reported = [...said.matchAll(` (\\d+) ${outcome}`)].at(-1);
+      check(org, 'counts', Number(reported?.[1] ?? 0) === count, outcome);
+    }
   return { ...job, code, isFinished, set, writes };
 }
 
