@@ -8,7 +8,7 @@ import { readEngineKind } from './engine-kind.ts';
 
 /**
  * Prepares the data of an instance whose folder was moved since its last start: the queues of RabbitMQ know their path,
- * and refuse messages elsewhere. Without its data, Planbase declares them again, and repeats the messages. Throws a
+ * and refuse messages elsewhere. Without its data, Planbase declares them again, and repeats the messages. Throws an
  * ExplainedError if the data was outside of the folder, so that it was not moved.
  */
 export function noticeMove(instance: Instance, print: Print): void {

@@ -246,6 +246,9 @@ async function paste(lines: string): Promise<string> {
 
 test("with --engines compose, the README's lines, the commands and signing in work", async () => {
   const api = 'http://127.0.0.1:17480';
+  // On Linux, root keeps an instance's data elsewhere if others cannot enter the checkout. The next test would then look
+  // for it in the wrong place, because it poses as macOS.
+  await engine.run(['chmod', 'o+x', '/planbase']);
   expect(await paste('./dev up --engines compose --detach')).toContain(`${api}/explore`);
   for (const example of readExamples(readFileSync('README.md', 'utf8')))
     expect(await paste(example.commands)).toMatch(toPattern(example));
