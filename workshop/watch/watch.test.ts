@@ -12,10 +12,12 @@ test('sources and the contract are noticed each time that an editor replaces the
     'contracts/asyncapi.yaml',
     'examples/census.csv',
     'generator/main.ts',
+    'insurance/rules/dated.ts',
     'openapi.yaml',
     'packages/planbase-client/index.ts',
     'src/initializer.js',
     'src/store/commit.lua',
+    'web/main.tsx',
   ];
   for (const path of sources) mkdirSync(dirname(join(root, path)), { recursive: true });
   const seen = new Set();
