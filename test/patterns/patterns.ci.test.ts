@@ -67,9 +67,9 @@ describe('every regular expression takes linear time', () => {
   test('and no other is built at run time', () => {
     // The format `regex` of ajv-formats: it is bundled, but no schema uses it.
     expect(dynamic.toSorted()).toEqual([
+      `${composed.at} in no function`,
       // It refuses a pattern with unbounded repetition.
       'src/es/reading/phrase.ts in compile',
-      `${composed.at} in no function`,
       'src/routes/generated/validators.js in regex',
     ]);
   });
