@@ -5,6 +5,7 @@ export class Gate {
   /** That of the last write. */
   changeSet = '';
   beforeRequest: (() => Promise<void>) | undefined;
+  #requestCount = 0;
   readonly #server: Bun.Server<undefined>;
 
   /** @param api whose address changes when it restarts */
@@ -25,7 +26,18 @@ export class Gate {
     return this.#server.stop(true);
   }
 
+  /** An interrupted import may still have a transaction on its way. The model must not read the store before that. */
+  async untilQuiet(): Promise<void> {
+    for (let isQuiet = false; !isQuiet; ) {
+      const wasIdle = this.#server.pendingRequests === 0;
+      const countBefore = this.#requestCount;
+      await Bun.sleep(100);
+      isQuiet = wasIdle && this.#requestCount === countBefore;
+    }
+  }
+
   async #pass(request: Request, url: string): Promise<Response> {
+    this.#requestCount += 1;
     await this.beforeRequest?.();
     const { pathname, search } = new URL(request.url);
     const headers = new Headers(request.headers);

@@ -28,6 +28,7 @@ async function runImport(org: Org, kind: string, make, interruptsOneIn: number) 
     '--replace',
     ...job.options,
   );
+  if (code !== 0) await org.gate.untilQuiet();
   const { set, writes } = await org.record(org.gate.changeSet);
   // Starting again would overwrite later edits. Only an undo or a deletion can hide that nothing is lost.
   if (resumed && org.store.damagedUpTo < 0 && !job.isDisturbed)
