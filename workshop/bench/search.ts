@@ -15,7 +15,7 @@ const plansPerBulk = 200;
 /** The kernel counts CPU in steps of 10 ms. */
 const sliceUs = 400_000;
 /** Until Java has compiled Elasticsearch's code, a search costs two to three times as much. */
-const warmUpSearches = 3_000;
+const warmUpSearches = 6_000;
 const warmUpSlices = 8;
 
 /** Each turn has a figure for each checkout, and then one for the plain query, if there is one. */
@@ -51,7 +51,7 @@ async function measure(place: Place, roots: readonly string[]) {
     const sides = await Promise.all(roots.map((root) => openSide(place, root, catalog)));
     const plans = catalog.listPlans();
     rows.push(...(await fill(place, sides, catalog.name, plans)));
-    if (catalog === catalogs[0]) await warmUp(sides, catalog);
+    await warmUp(sides, catalog);
     for (const shape of catalog.shapes) {
       const name = `${catalog.name}: ${shape.name}, µs`;
       rows.push({ name, turns: await measureShape(place, sides, shape, plans) });
@@ -69,6 +69,10 @@ async function openSide(place: Place, root: string, catalog: Catalog) {
   await openRedis(place).hset(search.names.state, { store: storeId, live: index });
   const { url } = await startApi({ ...place, env: { ...place.env, NAME_PREFIX: namePrefix } }, root);
   const headers = { authorization: `Bearer ${place.token}` };
+  // The API's client takes the nodes in turn. So must the plain query, or it might never pay for a hop to the shard.
+  const nodes = (place.env['ELASTICSEARCH_URLS'] ?? place.elasticsearchUrl).split(',');
+  let sentCount = 0;
+  const nextNode = () => nodes[sentCount++ % nodes.length];
   return {
     write,
     isMerging: async () => Boolean((await search.indices.stats({ index }))._all.primaries?.merges?.current),
@@ -81,7 +85,7 @@ async function openSide(place: Place, root: string, catalog: Catalog) {
       typeof request === 'string'
         ? send(`${url}/v1/plans?${request}`, headers)
         : send(`${url}/v1/search`, headers, request),
-    askDirectly: (query: object | string) => send(`${place.elasticsearchUrl}/${index}/_search`, {}, query),
+    askDirectly: (query: object | string) => send(`${nextNode()}/${index}/_search`, {}, query),
   };
 }
 
@@ -133,11 +137,14 @@ async function fill(
 /** Returns an amount from 40 to 60 that no cache of Elasticsearch has seen. */
 const pickCopay = () => 40 + 20 * Math.random();
 
-async function warmUp(sides: readonly Side[], { shapes }: Catalog): Promise<void> {
-  for (let round = 0; round < warmUpSearches; round++)
-    await Promise.all(
-      sides.flatMap((side) => shapes.map((shape) => side.askApi(shape.toRequest(pickCopay())))),
-    );
+const isList = (shape: Shape) => typeof shape.toRequest(0) === 'string';
+
+/** Each catalog needs this, because its shard may be on a node that has not searched yet. Lists would take too long. */
+async function warmUp(sides: readonly Side[], catalog: Catalog): Promise<void> {
+  const shapes = catalog.shapes.filter((shape) => !isList(shape));
+  for (let sent = 0; sent < warmUpSearches; sent += shapes.length)
+    for (const shape of shapes)
+      await Promise.all(sides.map((side) => side.askApi(shape.toRequest(pickCopay()))));
 }
 
 /** The plain query reads the last side's index: the other commit's, if there is one. */
@@ -147,10 +154,9 @@ async function measureShape(
   shape: Shape,
   plans: readonly (() => Plan)[],
 ) {
-  const isList = typeof shape.toRequest(0) === 'string';
   const contenders = [
     ...sides.map(({ askApi, write }) => ({ ask: askApi, write })),
-    ...(isList ? [] : sides.slice(-1)).map(({ askDirectly, write }) => ({ ask: askDirectly, write })),
+    ...(isList(shape) ? [] : sides.slice(-1)).map(({ askDirectly, write }) => ({ ask: askDirectly, write })),
   ];
   const turns: number[][] = [];
   for (let turn = 0; turn < warmUpSlices + place.slices; turn++) {
