@@ -4,11 +4,14 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { listChangeSets } from '../../src/client/change-sets/history.ts';
 import { readUndone, toListed } from '../../src/client/change-sets/undone.ts';
+import { openSearch } from '../../src/es/client.ts';
+import { readManifest, writeManifest } from '../../src/maintenance/backup/folder.ts';
+import { checkLosses } from '../../src/maintenance/doctor/check-losses.ts';
 import { trim } from '../../src/store/indexing/changes.ts';
 import { makeFolder } from '../support/at-end.ts';
 import { startPlanbase, waitMs } from '../support/own-planbase.ts';
 import { call, elasticsearch, until } from '../support/planbase.ts';
-import { takeSnapshot } from '../support/redis.ts';
+import { freePort, takeSnapshot } from '../support/redis.ts';
 import { openOrg, patch, put, remove, undo } from '../support/transactions.ts';
 
 const planbase = await startPlanbase({ ANTI_ENTROPY_MS: '3600000' });
@@ -69,6 +72,57 @@ const readHistoryFiles = (folder) =>
   listHistoryFiles(folder)
     .map((path) => Buffer.from(Bun.gunzipSync(readFileSync(path))))
     .join('');
+
+/** A second call restores the files. */
+function damageHistoryFiles(folder) {
+  for (const path of listHistoryFiles(folder)) writeFileSync(path, readFileSync(path).reverse());
+}
+
+/** Leaves the manifest as 1.2.0 writes it. */
+async function removeCount(folder) {
+  const { format: _, files, ...manifest } = await readManifest(folder);
+  await writeManifest(folder, { ...manifest, files: files.map(({ history: _, ...file }) => file) });
+}
+
+// It comes first, because later tests leave gaps in the history.
+test('a damaged backup of 1.2.0 is repaired only if the history has no gap', async () => {
+  const folder = makeFolder();
+  const first = await create();
+  await edit(first, { copay: 1 });
+  await trimStream();
+  await run('backup', folder);
+  await removeCount(folder);
+  damageHistoryFiles(folder);
+  expect(await run('backup', folder)).toEqual(complete);
+  expect(readHistoryFiles(folder)).toContain(`"revision":${first.revision}`);
+
+  await removeCount(folder);
+  await dropFromHistory(first);
+  damageHistoryFiles(folder);
+  expect(await run('backup', folder)).toEqual(saying(1, 'Damaged files'));
+  damageHistoryFiles(folder);
+  expect((await run('restore', folder, '--history')).code).toBe(0);
+});
+
+test('a damaged backup is repaired although it has a lost revision between its changes', async () => {
+  const folder = makeFolder();
+  const plan = await create();
+  const lost = await lose(() => edit(plan, { deductible: 1 }));
+  expect(await run('recover', '--write')).toEqual(allIsWell);
+  await run('backup', folder);
+  damageHistoryFiles(folder);
+  expect(await run('backup', folder)).toEqual(complete);
+  expect(readHistoryFiles(folder)).toContain(`"revision":${lost.revision}`);
+  expect((await run('restore', folder, '--check')).code).toBe(0);
+});
+
+test('doctor says so if it could not look for losses', async () => {
+  const search = openSearch([`http://127.0.0.1:${freePort()}`], 1_000, names);
+  const findings = await checkLosses({ store: redis.store, search }).finally(() => search.close());
+  expect(findings).toEqual([
+    { part: 'redis', note: expect.stringContaining('Lost writes were not checked') },
+  ]);
+});
 
 test('doctor, the pipeline, and the metric report a loss until it is recovered', async () => {
   const plan = await create();
@@ -182,6 +236,6 @@ test('a backup keeps revisions that the history has lost, and adds those that we
   expect(readHistoryFiles(newer)).toContain(line);
 
   await dropFromHistory(first);
-  for (const path of listHistoryFiles(newer)) writeFileSync(path, readFileSync(path).reverse());
+  damageHistoryFiles(newer);
   expect(await run('backup', newer)).toEqual(saying(1, 'Damaged files'));
 });

@@ -104,10 +104,9 @@ async function write(
   const born = await readBirth(store);
   const former = await readReplaceable(engines, { store: id, born }, folder, signal);
   await requireKnownStore(store);
-  const highest = await refreshHistory(search).then(
-    () => readHighestRevision(search),
-    () => undefined,
-  );
+  const highest = await refreshHistory(search)
+    .then(() => readHighestRevision(search))
+    .catch(() => undefined);
   const first = await readFirstChanges(store);
   const changes = new Set<number>();
   const readNoting = async function* () {
@@ -151,7 +150,8 @@ async function readReplaceable(
   if (lost === undefined) return former;
   throw new BackupError(
     `No backup was made, because ${folder} has writes that the store has lost, such as revision ${lost.revision} of ${lost.plan}. ` +
-      `To get them back, run ${program} restore ${toShellWord(folder)} --history, and then ${program} recover --write. ${adviseNewFolder(folder)}`,
+      `To get them back, run ${program} restore ${toShellWord(folder)} --history, and then ${program} recover --write. ` +
+      `Repeat any deletion that it lists, or give up the remaining losses with ${program} recover --accept. ${adviseNewFolder(folder)}`,
   );
 }
 

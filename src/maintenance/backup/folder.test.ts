@@ -1,6 +1,7 @@
 import { afterAll, expect, test } from 'bun:test';
 import {
   appendFileSync,
+  mkdirSync,
   readdirSync,
   readFileSync,
   rmSync,
@@ -11,7 +12,7 @@ import {
 import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readManifest, readRecords, verifyFiles, writeManifest, writeRecords } from './folder.ts';
+import { isIntact, readManifest, readRecords, verifyFiles, writeManifest, writeRecords } from './folder.ts';
 
 const folder = await mkdtemp(join(tmpdir(), 'planbase-backup-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -74,4 +75,15 @@ test('a damaged manifest is refused', async () => {
     writeFileSync(path, damaged);
     await expect(readManifest(folder)).rejects.toThrow('manifest.json is damaged');
   }
+});
+
+test('a file that cannot be read is not taken for a damaged one, which a backup would delete', async () => {
+  const [file] = (await write(7)).files;
+  const path = join(folder, file.name);
+  expect(await isIntact(folder, file, signal)).toBe(true);
+  rmSync(path);
+  expect(await isIntact(folder, file, signal)).toBe(false);
+  // Even root cannot read a folder as a file.
+  mkdirSync(path);
+  await expect(isIntact(folder, file, signal)).rejects.toThrow('EISDIR');
 });

@@ -63,6 +63,8 @@ export class BackupError extends Failure {
   }
 }
 
+const isMissing = (error: unknown) => error instanceof Error && 'code' in error && error.code === 'ENOENT';
+
 /** Reads the manifest; undefined if the folder has none. Throws `BackupError` if it is unreadable. */
 export async function readManifest(folder: string): Promise<Manifest | undefined> {
   const path = join(folder, manifestName);
@@ -70,7 +72,7 @@ export async function readManifest(folder: string): Promise<Manifest | undefined
   try {
     text = await readFile(path, 'utf8');
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
+    if (isMissing(error)) return undefined;
     throw error;
   }
   const { checksum, ...manifest } = parse(text);
@@ -172,27 +174,32 @@ async function flush(path: string): Promise<void> {
 export async function verifyFiles(folder: string, { files }: Manifest, signal: AbortSignal): Promise<void> {
   const damaged: string[] = [];
   for (const file of files) {
-    const damage = await findDamage(folder, file, signal);
-    if (damage !== undefined) damaged.push(damage);
+    try {
+      if (!(await hasChecksum(folder, file, signal))) damaged.push(file.name);
+    } catch (error) {
+      signal.throwIfAborted();
+      damaged.push(`${file.name} (${error instanceof Error ? error.message : error})`);
+    }
   }
   if (damaged.length === 0) return;
   throw new BackupError(`Damaged files in ${folder}: ${damaged.join(', ')}. Use another backup.`);
 }
 
-/** Names a file that is missing or damaged. Returns undefined if it is intact. */
-export async function findDamage(
-  folder: string,
-  file: BackupFile,
-  signal: AbortSignal,
-): Promise<string | undefined> {
-  const hash = createHash('sha256');
+/** Returns false if a file is missing or damaged. Throws if it cannot be read, because it may still be intact then. */
+export async function isIntact(folder: string, file: BackupFile, signal: AbortSignal): Promise<boolean> {
   try {
-    for await (const chunk of createReadStream(join(folder, file.name), { signal })) hash.update(chunk);
+    return await hasChecksum(folder, file, signal);
   } catch (error) {
     signal.throwIfAborted();
-    return `${file.name} (${error instanceof Error ? error.message : error})`;
+    if (isMissing(error)) return false;
+    throw error;
   }
-  return hash.digest('hex') === file.sha256 ? undefined : file.name;
+}
+
+async function hasChecksum(folder: string, file: BackupFile, signal: AbortSignal): Promise<boolean> {
+  const hash = createHash('sha256');
+  for await (const chunk of createReadStream(join(folder, file.name), { signal })) hash.update(chunk);
+  return hash.digest('hex') === file.sha256;
 }
 
 /** Yields the records of a file, in pages of about `pageBytes`. */

@@ -4,7 +4,7 @@ import type { HistoryDocument } from '../../es/history-index.ts';
 import { toShellWord } from '../../lib/shell-word.ts';
 import { program } from '../../lib/terminal/program.ts';
 import type { ChangeRecord, PlanRecord } from '../../store/backup.ts';
-import { type BackupFile, findDamage, type Manifest, readRecords } from './folder.ts';
+import { type BackupFile, isIntact, type Manifest, readRecords } from './folder.ts';
 
 export interface Former {
   readonly folder: string;
@@ -17,8 +17,7 @@ export interface Former {
 
 export async function readFormer(folder: string, manifest: Manifest, signal: AbortSignal): Promise<Former> {
   const intact: BackupFile[] = [];
-  for (const file of manifest.files)
-    if ((await findDamage(folder, file, signal)) === undefined) intact.push(file);
+  for (const file of manifest.files) if (await isIntact(folder, file, signal)) intact.push(file);
   const changes: number[] = [];
   for await (const page of readRevisions({ folder, intact }, 'store', signal))
     for (const { revision } of page) if (revision > manifest.position) changes.push(revision);

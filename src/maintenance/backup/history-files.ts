@@ -11,6 +11,7 @@ import { refreshHistory } from '../../es/history-index.ts';
 import { readCommits } from '../../es/history-links.ts';
 import { scan } from '../../es/stored-documents.ts';
 import { inGroups } from '../../lib/groups.ts';
+import { Chain } from '../losses/chain.ts';
 import { BackupError, type BackupFile, type Covered, writeRecords } from './folder.ts';
 import { adviseNewFolder, type Former, readRevisions } from './former.ts';
 
@@ -56,7 +57,7 @@ export async function extendHistory(
     for (const { revision } of commits) if (!changes.has(revision)) wanted.push(revision);
   }
   const { missing, keptCount } = former
-    ? await findMissing(former, wanted, signal)
+    ? await findMissing(search, former, wanted, signal)
     : { missing: wanted, keptCount: 0 };
   for (const revision of wanted) orphans.delete(revision);
 
@@ -78,11 +79,14 @@ const toDigest = (revisions: readonly number[]): string =>
   createHash('sha256').update(new Float64Array(revisions)).digest('hex');
 
 /** Also counts the revisions of the intact files. Throws `BackupError` if a damaged file cannot be replaced. */
-async function findMissing(former: Former, wanted: readonly number[], signal: AbortSignal) {
+async function findMissing(search: Search, former: Former, wanted: readonly number[], signal: AbortSignal) {
   const { files, position } = former.manifest;
   const covered = files[0]?.history;
   const damaged = files.filter((file) => isOfHistory(file) && !former.intact.includes(file));
-  const isOld = (revision: number) => revision <= position;
+  // Above its position, the former backup's history has the lost revisions between its changes.
+  const changes = new Set(former.changes);
+  const last = former.changes.at(-1) ?? position;
+  const isOld = (revision: number) => revision <= last && !changes.has(revision);
   if (damaged.length === 0 && covered?.digest === toDigest(wanted.filter(isOld)))
     return { missing: wanted.filter((revision) => !isOld(revision)), keptCount: covered.count };
 
@@ -93,13 +97,27 @@ async function findMissing(former: Former, wanted: readonly number[], signal: Ab
     keptCount += page.length;
   }
   const missing = [...lacking];
-  if (damaged.length > 0 && keptCount + missing.filter(isOld).length < (covered?.count ?? 0)) {
-    throw new BackupError(
-      `Damaged files in ${former.folder}: ${damaged.map(({ name }) => name).join(', ')}. The history may no longer have ` +
-        `all of their revisions, so no backup was made. Replace them from a copy. ${adviseNewFolder(former.folder)}`,
-    );
+  if (damaged.length === 0) return { missing, keptCount };
+  // Versions up to 1.2.0 did not count their revisions.
+  const canReplace =
+    covered === undefined
+      ? await hasAllCommits(search, position, signal)
+      : keptCount + missing.filter(isOld).length >= covered.count;
+  if (canReplace) return { missing, keptCount };
+  throw new BackupError(
+    `Damaged files in ${former.folder}: ${damaged.map(({ name }) => name).join(', ')}. The history may no longer have ` +
+      `all of their revisions, so no backup was made. Replace them from a copy. ${adviseNewFolder(former.folder)}`,
+  );
+}
+
+/** Returns whether the history has every commit that has led to this position. */
+async function hasAllCommits(search: Search, position: number, signal: AbortSignal): Promise<boolean> {
+  const chain = new Chain({ head: position, born: 0, highest: position });
+  for await (const commits of readCommits(search, 0, position)) {
+    signal.throwIfAborted();
+    for (const commit of commits) chain.add(commit);
   }
-  return { missing, keptCount };
+  return chain.reached === 0 && chain.gapCount === 0;
 }
 
 /**

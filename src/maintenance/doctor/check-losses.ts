@@ -1,22 +1,31 @@
 import type { Engines } from '../../engines.ts';
 import { describeLostPlans, lossRemedy } from '../../lib/loss-warning.ts';
+import { program } from '../../lib/terminal/program.ts';
 import { readStoreId } from '../../store/identity.ts';
 import { readLossCheck } from '../../store/lost-writes.ts';
 import { readBounds } from '../losses/survey.ts';
 import { countLostPlans } from '../losses/watch.ts';
-import type { Finding } from './finding.ts';
+import type { Finding, Note } from './finding.ts';
 
 const checkMs = 30_000;
 
 /** Looks for itself, because no history consumer may have run since the loss. Throws if Redis fails. */
-export async function checkLosses(engines: Engines): Promise<Finding[]> {
+export async function checkLosses(engines: Engines): Promise<(Finding | Note)[]> {
   if ((await readStoreId(engines.store)) === undefined) return [];
-  let plans: number;
   try {
-    plans = await countLostPlans(engines, await readBounds(engines), AbortSignal.timeout(checkMs));
+    return toFindings(await countLostPlans(engines, await readBounds(engines), AbortSignal.timeout(checkMs)));
   } catch {
-    // The history is very long, or Elasticsearch fails, which another check reports. The last result still holds.
-    ({ plans } = await readLossCheck(engines.store));
+    // The history is very long, or Elasticsearch fails, which another check reports. A loss that was found before is
+    // still open. But a Redis that has come back older also has an older result, so finding none there proves nothing.
+    const { plans } = await readLossCheck(engines.store);
+    return plans > 0 ? toFindings(plans) : [notChecked];
   }
-  return plans === 0 ? [] : [{ part: 'redis', problem: describeLostPlans(plans), fix: lossRemedy }];
 }
+
+const toFindings = (plans: number): Finding[] =>
+  plans === 0 ? [] : [{ part: 'redis', problem: describeLostPlans(plans), fix: lossRemedy }];
+
+const notChecked: Note = {
+  part: 'redis',
+  note: `Lost writes were not checked, because the history could not be read in time. To check, run ${program} recover.`,
+};
