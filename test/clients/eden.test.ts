@@ -2,7 +2,7 @@ import { expect, expectTypeOf, test } from 'bun:test';
 import { treaty } from '@elysiajs/eden';
 import type { Api } from '../../src/routes/generated/client.ts';
 import type { components } from '../../src/routes/generated/types.ts';
-import { api, authorize } from '../support/planbase.ts';
+import { api, authorize, untilSearchable } from '../support/planbase.ts';
 import { planNumber, unique } from '../support/plans.ts';
 
 // `npm run types` reads this file, and checks each `expectTypeOf` and `@ts-expect-error`.
@@ -46,6 +46,8 @@ test('a client of Eden searches plans', async () => {
   const created = await client.v1.plans.post({ ...newPlan(), planType });
   const token = created.response.headers.get('change-token') ?? '';
   const headers = { headers: { 'Change-Token': token } };
+  // The search itself waits only a few seconds for the index, which a busy machine can exceed.
+  await untilSearchable(created.data?.objectId ?? '', 120_000);
   const found = await client.v1.search.post({ query: { term: { planType } }, size: 1 }, headers);
   expectTypeOf(found.data).toEqualTypeOf<Schemas['SearchResult'] | null>();
   expect(found.data?.hits.map(({ relation, planId }) => [relation, planId])).toEqual([
