@@ -106,8 +106,8 @@ async function run(
 function describeDeclarations(undeclared: readonly MarketName[]): string {
   const markets = undeclared.map(({ org, state, planYear }) => `  ${org}  ${state} ${planYear}`);
   return [
-    'Market declarations, crosswalks, ZIP code tables, and drug lists are not in the history. If Redis lost data, ' +
-      'those made after the last backup are gone.',
+    'Market declarations, crosswalks, ZIP code tables, and drug lists are not in the history. If you use quotes ' +
+      'and Redis lost data, those made after the last backup are gone.',
     ...(markets.length > 0
       ? ['These markets have silver plans but no declaration, so they have no tax credit:']
       : []),
