@@ -6,11 +6,12 @@ import { squash } from './squash.ts';
 /** Whether a row is the header of a table that a reader knows. It gets only rows without a number or a date. */
 export type IsHeader = (texts: readonly string[], firstHeader: readonly string[]) => boolean;
 
-const numberOrDate = /^\$?\d[\d.,/-]*$/;
+/** A number, a date, or an ID that begins with five digits, as that of a federal plan does. */
+const value = /^(?:\d{5}|\$?\d[\d.,/-]*$)/;
 
-/** Nearly every row has a number or a date in one of its first cells, and so needs no closer look. */
+/** Nearly every row has such a value in one of its first cells, and so needs no closer look. */
 export const mayBeHeader = (cells: readonly Cell[]): boolean =>
-  !cells.some((cell) => numberOrDate.test(textOf(cell)));
+  !cells.some((cell) => value.test(textOf(cell)));
 
 export function hasMostNames(texts: readonly string[], header: readonly string[]): boolean {
   const found = new Set(texts.map(squash));
