@@ -13,6 +13,8 @@ export interface Former {
   readonly intact: readonly BackupFile[];
   /** The revisions that were still in the stream, oldest first. Only the store's file has them. */
   readonly changes: readonly number[];
+  /** The backup's last commit: the newest of those changes, or else its position. */
+  readonly last: number;
 }
 
 export async function readFormer(folder: string, manifest: Manifest, signal: AbortSignal): Promise<Former> {
@@ -21,7 +23,7 @@ export async function readFormer(folder: string, manifest: Manifest, signal: Abo
   const changes: number[] = [];
   for await (const page of readRevisions({ folder, intact }, 'store', signal))
     for (const { revision } of page) if (revision > manifest.position) changes.push(revision);
-  return { folder, manifest, intact, changes };
+  return { folder, manifest, intact, changes, last: changes.at(-1) ?? manifest.position };
 }
 
 type Line = PlanRecord | ChangeRecord | (HistoryDocument & { kind?: undefined }) | { kind: 'other' };

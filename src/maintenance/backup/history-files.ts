@@ -11,7 +11,7 @@ import { refreshHistory } from '../../es/history-index.ts';
 import { readCommits } from '../../es/history-links.ts';
 import { scan } from '../../es/stored-documents.ts';
 import { inGroups } from '../../lib/groups.ts';
-import { Chain } from '../losses/chain.ts';
+import { followChain } from '../losses/survey.ts';
 import { BackupError, type BackupFile, type Covered, writeRecords } from './folder.ts';
 import { adviseNewFolder, type Former, readRevisions } from './former.ts';
 
@@ -85,8 +85,7 @@ async function findMissing(search: Search, former: Former, wanted: readonly numb
   const damaged = files.filter((file) => isOfHistory(file) && !former.intact.includes(file));
   // Above its position, the former backup's history has the lost revisions between its changes.
   const changes = new Set(former.changes);
-  const last = former.changes.at(-1) ?? position;
-  const isOld = (revision: number) => revision <= last && !changes.has(revision);
+  const isOld = (revision: number) => revision <= former.last && !changes.has(revision);
   if (damaged.length === 0 && covered?.digest === toDigest(wanted.filter(isOld)))
     return { missing: wanted.filter((revision) => !isOld(revision)), keptCount: covered.count };
 
@@ -112,11 +111,7 @@ async function findMissing(search: Search, former: Former, wanted: readonly numb
 
 /** Returns whether the history has every commit that has led to this position. */
 async function hasAllCommits(search: Search, position: number, signal: AbortSignal): Promise<boolean> {
-  const chain = new Chain({ head: position, born: 0, highest: position });
-  for await (const commits of readCommits(search, 0, position)) {
-    signal.throwIfAborted();
-    for (const commit of commits) chain.add(commit);
-  }
+  const chain = await followChain({ search }, { head: position, born: 0, highest: position }, 0, signal);
   return chain.reached === 0 && chain.gapCount === 0;
 }
 

@@ -21,7 +21,7 @@ export async function findLostWrite(
 ): Promise<HistoryDocument | undefined> {
   const { store } = engines;
   // A store that has gone on from the backup's last commit has all earlier ones, too.
-  const last = former.changes.at(-1) ?? former.manifest.position;
+  const { last } = former;
   if (last === position || (await hasChange(store, last))) return undefined;
   const bounds = await readBounds(engines);
   const trimmed = await followChain(engines, { ...bounds, head: position, highest: position }, last, signal);

@@ -47,8 +47,8 @@ export async function readCompleteBounds(engines: Engines, signal: AbortSignal):
 
 /** Follows the chain through the history's revisions above `after`. Throws `Failure('unavailable')`. */
 export async function followChain(
-  { search }: Engines,
-  bounds: Bounds,
+  { search }: Pick<Engines, 'search'>,
+  bounds: Omit<Bounds, 'gap'>,
   after: number,
   signal: AbortSignal,
   onCommit?: (commit: Commit, isOnChain: boolean, gapCount: number) => void,
