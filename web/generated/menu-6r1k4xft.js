@@ -1,4 +1,4 @@
-import{r,e,Un}from"./main-8sapksyk.js";var s=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
+import{r,e,Zn}from"./main-mjrm79et.js";var s=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
 .dropdown {
   position: relative;
 }
@@ -116,4 +116,4 @@ import{r,e,Un}from"./main-8sapksyk.js";var s=`/* The menu of those who are signe
     max-width: none;
   }
 }
-`;var l=new CSSStyleSheet;l.replaceSync(s);document.adoptedStyleSheets=[...document.adoptedStyleSheets,l];function u(n){let{entries:o,user:a}=n,i=o.filter(({isForStaff:t})=>!t);return e(r,{children:[e("div",{class:"staff-menu",lang:"en",children:[o.filter(({isForStaff:t})=>t).map(d),i.length>0&&e(Un,{label:"Quotes",class:i.some(({isCurrent:t})=>t)?"current":"",children:i.map(d)})]}),e("div",{class:"staff-menu account",lang:"en",children:e(Un,{label:e("span",{translate:!1,children:[e("span",{class:"hide",children:"Signed in as "}),e("span",{children:a.sub??"Account"})," ",e("small",{children:a.org})]}),children:e("button",{type:"button",class:"link",onClick:n.onSignOut,children:"Sign out"})})})]})}function d({label:n,href:o,isCurrent:a}){return e("a",{href:o,"aria-current":a?"page":void 0,children:n},n)}export{u as StaffMenu};
+`;var l=new CSSStyleSheet;l.replaceSync(s);document.adoptedStyleSheets=[...document.adoptedStyleSheets,l];function u(n){let{entries:o,user:a}=n,i=o.filter(({isForStaff:t})=>!t);return e(r,{children:[e("div",{class:"staff-menu",lang:"en",children:[o.filter(({isForStaff:t})=>t).map(d),i.length>0&&e(Zn,{label:"Quotes",class:i.some(({isCurrent:t})=>t)?"current":"",children:i.map(d)})]}),e("div",{class:"staff-menu account",lang:"en",children:e(Zn,{label:e("span",{translate:!1,children:[e("span",{class:"hide",children:"Signed in as "}),e("span",{children:a.sub??"Account"})," ",e("small",{children:a.org})]}),children:e("button",{type:"button",class:"link",onClick:n.onSignOut,children:"Sign out"})})})]})}function d({label:n,href:o,isCurrent:a}){return e("a",{href:o,"aria-current":a?"page":void 0,children:n},n)}export{u as StaffMenu};
