@@ -10,7 +10,8 @@ export function withoutInsurance(contract: ContractDocument): ContractDocument {
   });
   const { schema } = kept.paths['/v1/plans'].get.parameters.find(({ name }: JsonObject) => name === 'sort');
   schema.enum = schema.enum.filter((order: string) => !costs.some((cost) => cost === order));
-  kept.info.description = kept.info.description.replace(/^.*`createQuote`.*\n/m, '');
+  const lines: string[] = kept.info.description.split('\n');
+  kept.info.description = lines.filter((line) => !line.includes('`createQuote`')).join('\n');
   const { schemas, ...components } = kept.components;
   kept.components.schemas = keepUsed(schemas, { ...kept, components });
   return kept;
