@@ -18,12 +18,12 @@ export const sections: readonly Section[] = [
     operationIds: [
       'createPlan',
       'getPlan',
+      'getObject',
       'replacePlan',
       'patchPlan',
       'searchPlans',
       'deletePlan',
       'listPlans',
-      'getObject',
       'suggest',
     ],
   },
