@@ -27,8 +27,10 @@ def before_load_schema(context, raw_schema):
 
 @schemathesis.hook
 def filter_case(context, case):
-    """Skips long URLs: Bun's server answers 431 by itself if the request line and the headers exceed 16 KiB."""
-    return len(urlencode(case.query or {}, doseq=True)) < 12_000
+    """Skips long URLs and headers: Bun's server answers 431 by itself if together they exceed 16 KiB."""
+    query = urlencode(case.query or {}, doseq=True)
+    headers = "".join(str(value) for value in (case.headers or {}).values())
+    return len(query) + len(headers) < 12_000
 
 
 @schemathesis.hook
