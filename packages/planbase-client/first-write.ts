@@ -1,5 +1,3 @@
-import { knownErrors } from './error.ts';
-
 /**
  * Decides which writes get the `idempotencyKey` that was given to `change`: the first one, and its repeats. The API would
  * refuse another write with the same key. It keeps keys apart for creations, for transactions, and for the changes of each
@@ -22,10 +20,16 @@ export class FirstWrite {
     const [first, description] = [this.#byScope.get(scope), describe(request)];
     if (first !== undefined) return await send((await first) === (await description));
     this.#byScope.set(scope, description);
-    const response = await send(true);
-    // A refused write has not used the key, so its correction gets it, as does the next attempt of `update`.
-    if (!response.ok && !knownErrors.get(response)?.mayBeStored) this.#byScope.delete(scope);
-    return response;
+    let isStored = false;
+    try {
+      const response = await send(true);
+      isStored = response.ok;
+      return response;
+    } finally {
+      // A refused write has not used the key, so its correction gets it. So does the write after one that may be stored:
+      // it may be a second try with another body, such as a repeated `update`, which must not be applied, too.
+      if (!isStored) this.#byScope.delete(scope);
+    }
   }
 }
 

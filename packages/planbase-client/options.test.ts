@@ -60,15 +60,15 @@ test('the key of a change goes only to its first write, and to repeats of that',
 });
 
 test.each([
-  ['passes to the next write after a refusal', problem(422, 'invalid-body'), true],
-  ['stays with a write whose response was lost', lost, false],
-  ['stays with a write that a proxy has refused', new Response('', { status: 403 }), false],
-])('the key of a change %s', async (_, answer, isPassedOn) => {
-  const { planbase, sent } = open([answer, stored(1)], { retries: 0 });
+  ['the API has refused', problem(422, 'invalid-body')],
+  ['has lost its response', lost],
+  ['a proxy has refused', new Response('', { status: 403 })],
+])('the key of a change passes to the next write after one that %s', async (_, answer) => {
+  const { planbase, sent } = open([answer, stored(1), stored(2)], { retries: 0 });
   const { plans } = planbase.change({ idempotencyKey: 'job' });
   await failure(plans.create({ objectId: 'a' }));
-  await plans.create({ objectId: 'b' });
-  expect(sent('idempotency-key').map((key) => key === 'job')).toEqual([true, isPassedOn]);
+  for (const objectId of ['b', 'c']) await plans.create({ objectId });
+  expect(sent('idempotency-key').map((key) => key === 'job')).toEqual([true, true, false]);
 });
 
 test('the key of a change goes to the first change of each plan, because the API keeps those apart', async () => {
