@@ -43,7 +43,10 @@ export const undo = defineCommand(
     const writes = await findWrites(toSend(api, signal), id, values.org);
     const warnings = await readWarnings(toSend(api, signal), writes);
     // Ctrl-C waits for the current plans, so that the counts are exact.
-    const undoing = new Undo(toSend(api, new AbortController().signal), writes, { isDryRun });
+    const undoing = new Undo(toSend(api, new AbortController().signal), writes, {
+      isDryRun,
+      continuesEarlier: true,
+    });
     const result = await run(undoing, isDryRun, signal);
     const lines = result.conflicts.map((conflict) => `kept  ${describeConflict(conflict)}`);
     lines.push(...describeUndo(result, isDryRun), ...warnings);

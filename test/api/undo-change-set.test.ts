@@ -35,7 +35,7 @@ async function open() {
     async undo(changeSet = 'wrong') {
       const writes = await listWrites(send, { changeSet });
       const preview = await new Undo(send, writes, { isDryRun: true }).run();
-      const undoing = new Undo(send, writes);
+      const undoing = new Undo(send, writes, { continuesEarlier: true });
       expect(await undoing.run()).toEqual(preview);
       return { ...preview, id: undoing.changeSet };
     },
@@ -48,7 +48,10 @@ async function open() {
       };
     },
     openUndo: async (options?, through = send) =>
-      new Undo(through, await listWrites(send, { changeSet: 'wrong' }), options),
+      new Undo(through, await listWrites(send, { changeSet: 'wrong' }), {
+        continuesEarlier: true,
+        ...options,
+      }),
   };
 }
 
@@ -166,6 +169,16 @@ test.each([1, 2, 3])('returns moved objects after an interruption before step %d
   expect(await readBoth()).toEqual([one, other]);
   await undo(resumed.id);
   expect(await readBoth()).toEqual(swapped);
+});
+
+test('a resumed undo keeps the change set that it had before it ran, unless asked to continue', async () => {
+  const { openUndo, atStep, send } = await openSwap();
+  const cut = atStep(2, () => Promise.reject(new Error('cut')));
+  await expect((await openUndo({}, cut)).run()).rejects.toThrow('cut');
+  const resumed = await openUndo({ continuesEarlier: undefined });
+  const { changeSet } = resumed;
+  await resumed.run();
+  expect(await listWrites(send, { changeSet })).not.toBeEmpty();
 });
 
 test('a change that goes on after its undo gets a new undo', async () => {

@@ -5,8 +5,7 @@
  * Everything is checked first, because only that finds the objects that have moved. A preview ends there. Most units
  * have one write of each variant, and go to the API's `undo` in batches. The others, and those that it refuses, are taken
  * alone: their result is calculated here, checked whole, and stored in as few steps as possible. Progress is kept only
- * in the history, so any process can resume. It then continues the change set of the earlier undo, so that undoing that
- * one change set redoes the whole change.
+ * in the history, so any process can resume.
  */
 
 import { groupBy } from '../../lib/group-by.ts';
@@ -33,6 +32,11 @@ export interface UndoRules {
 export interface UndoOptions {
   /** Only finds out what would happen. */
   readonly isDryRun?: boolean;
+  /**
+   * Continues the change set of an interrupted undo, so that undoing that one change set redoes the whole change. This is
+   * not the default, because `changeSet` is then known only after `run`, and programs for 1.2.0 may read it before.
+   */
+  readonly continuesEarlier?: boolean;
 }
 
 /** The `objectId`s of a unit. */
@@ -50,6 +54,8 @@ interface Pass {
 const maxAttempts = 5;
 
 export class Reversal {
+  /** The change set that the undo is. */
+  changeSet: string;
   /** The `Change-Token` that covers all writes so far. */
   token: string | undefined;
   /** Gets the progress of the check that comes before the first write. */
@@ -62,16 +68,18 @@ export class Reversal {
   /** In a preview, the check. */
   readonly #last: Pass;
   readonly #trails = new Map<string, Trail>();
-  #changeSet: string;
+  readonly #continuesEarlier: boolean;
   /** The revisions that earlier undos had written when this one began. Undefined until the history has been read. */
   #earlier: ReadonlySet<number> | undefined;
 
   /** @param writes of one change, such as the result of `listWrites` */
-  constructor(send: Send, writes: readonly Written[], rules: UndoRules, { isDryRun }: UndoOptions = {}) {
+  constructor(send: Send, writes: readonly Written[], rules: UndoRules, options: UndoOptions = {}) {
+    const { isDryRun, continuesEarlier = false } = options;
+    this.#continuesEarlier = continuesEarlier;
     this.#send = send;
     this.#rules = rules;
     this.#edits = listEdits(writes);
-    this.#changeSet = newUndoId(this.#edits[0] ? toChangeId(this.#edits[0]) : 'nothing');
+    this.changeSet = newUndoId(this.#edits[0] ? toChangeId(this.#edits[0]) : 'nothing');
     const objectIds = [...new Set(this.#edits.map(({ objectId }) => objectId))];
     const units = [...groupBy(objectIds, rules.toPlan).values()];
     for (const unit of units) for (const objectId of unit) this.#units.set(objectId, unit);
@@ -93,7 +101,7 @@ export class Reversal {
       if (signal?.aborted) return this.result;
       const undos = trails.flatMap((trail) => trail.undos);
       this.#earlier = new Set(undos.map(({ revision }) => revision));
-      this.#changeSet = findUndoToContinue(this.#edits, undos) ?? this.#changeSet;
+      if (this.#continuesEarlier) this.changeSet = findUndoToContinue(this.#edits, undos) ?? this.changeSet;
     }
     for (const trail of trails) {
       this.#trails.set(trail.objectId, trail);
@@ -111,11 +119,6 @@ export class Reversal {
       }
     }
     return this.result;
-  }
-
-  /** The change set that the undo is. `run` replaces it if it continues an earlier undo. */
-  get changeSet(): string {
-    return this.#changeSet;
   }
 
   get result(): UndoResult {
