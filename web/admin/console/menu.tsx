@@ -18,11 +18,12 @@ interface Entry {
 
 export function StaffMenu(props: {
   readonly entries: readonly Entry[];
-  readonly user: Me;
+  /** Programs for earlier releases give the subject as `sub`. */
+  readonly user: Me & { readonly sub?: string | undefined };
   readonly onSignOut: () => void;
 }) {
   const { entries } = props;
-  const { subject = 'Account', name = subject, org, hasAllOrgs } = props.user;
+  const { sub = 'Account', subject = sub, name = subject, org, hasAllOrgs } = props.user;
   const quotes = entries.filter(({ isForStaff }) => !isForStaff);
   return (
     <>
