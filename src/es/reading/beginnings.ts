@@ -1,7 +1,7 @@
 /** Tells the typed beginning of a name from a negation or a bound: `nor sta` is "North Star", and `pre sil` "Premier Silver". */
 import { fold } from '../lists/clauses.ts';
-import { emptyWords, negations } from './everyday-words.ts';
-import { toParts, type Vocabulary, type Word } from './phrase.ts';
+import { emptyWords, negation } from './everyday-words.ts';
+import { matchRuns, toParts, type Vocabulary, type Word } from './phrase.ts';
 
 /** Returns the words of each name that the text may be the beginning of. */
 export const listNames = ({ nearest, serviceNames = [] }: Vocabulary): string[][] =>
@@ -15,7 +15,9 @@ export const beginsWord = (word: Word | undefined, names: readonly string[][]): 
 
 /** Whether the word is a "nor" that continues no negation, and begins a name such as "North". */
 export function isNorOfName(words: readonly Word[], at: number, vocabulary: Vocabulary): boolean {
-  if (words[at]?.key !== 'nor' || words.slice(0, at).some(({ key }) => negations.has(key))) return false;
+  if (words[at]?.key !== 'nor') return false;
+  const earlierKeys = words.slice(0, at).map(({ key }) => key);
+  if (matchRuns(earlierKeys, negation).length > 0) return false;
   return beginsWord(words[at], listNames(vocabulary));
 }
 

@@ -41,6 +41,15 @@ export const negations =
   dont ex excepting excl exclude excludes hide ignore ignoring isnt minus neither never none nor nothing omit omitting
   outside remove sans shouldnt skip unless wo wont excepto menos ni sin`);
 
+/** Matches a negation of one word or several. */
+export const negation = [
+  // "Nothing but gold" asks for gold, so "but" alone is no negation.
+  `(?<=(?:^| )(?:all|any|anything|every|everything) (?:(?:plans?|states?|years?|levels?|types?|insurers?) )?)but(?!${afterJoiningBut})`,
+  'any(?:where|one) but|(?:other|rather) than|instead of|(?:apart|aside) from|(?:leave|filter) out',
+  'out of(?! (?:pocket|network|area|country))',
+  ...negations,
+].join('|');
+
 const spellings = {
   '<': '＜',
   '<=': '≤ ≦ ⩽ =<',

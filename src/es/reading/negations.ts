@@ -2,7 +2,7 @@
 import { fold } from '../lists/clauses.ts';
 import { listOthers, readValues } from './allowed-values.ts';
 import { isNorOfName } from './beginnings.ts';
-import { afterJoiningBut, isFiller, negations } from './everyday-words.ts';
+import { isFiller, negation, negations } from './everyday-words.ts';
 import {
   type Allowed,
   listedFilters,
@@ -13,14 +13,6 @@ import {
   type Vocabulary,
   type Word,
 } from './phrase.ts';
-
-export const negation = [
-  // "Nothing but gold" asks for gold, so "but" alone is no negation.
-  `(?<=(?:^| )(?:all|any|anything|every|everything) (?:(?:plans?|states?|years?|levels?|types?|insurers?) )?)but(?!${afterJoiningBut})`,
-  'any(?:where|one) but|(?:other|rather) than|instead of|(?:apart|aside) from|(?:leave|filter) out',
-  'out of(?! (?:pocket|network|area|country))',
-  ...negations,
-].join('|');
 
 /** These may stand between a negation and what it negates. "Only" and "just" may not. */
 const linkingWords =

@@ -182,6 +182,14 @@ test('a number that is only the end of one in a name is a deductible', () => {
   expect(conditions).toEqual({ metalLevel: ['Gold'], ...deductible(500) });
 });
 
+test('"nor" continues a negation of several words, although it begins a name', () => {
+  const plans = [{ issuer: 'North Star', planName: 'Gold 500' }];
+  const vocabulary = { isWhole: false, known: new Set<string>(), nearest: plans, values };
+  const text = 'other than hmo plans nor epo';
+  const { conditions } = readPhrase(text, vocabulary, { thisYear: 2026, findCounties: () => [] });
+  expect(conditions).toEqual({ planType: ['PPO'] });
+});
+
 test('a linking word after a negation does not begin a word of a name', () => {
   const vocabulary = {
     isWhole: false,

@@ -4,9 +4,9 @@
  */
 import { hasTooManyValues } from './allowed-values.ts';
 import { beginsPair, beginsWord, isNorOfName, listNames, withNeighbor } from './beginnings.ts';
-import { afterJoiningBut } from './everyday-words.ts';
+import { afterJoiningBut, negation } from './everyday-words.ts';
 import { year } from './facts.ts';
-import { findKind, negation } from './negations.ts';
+import { findKind } from './negations.ts';
 import { hasRun, type Meaning, matchRuns, type Run, type Vocabulary, type Word } from './phrase.ts';
 import { level } from './spans.ts';
 
