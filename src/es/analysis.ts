@@ -1,6 +1,10 @@
 import type { IndexSettings } from './client.ts';
 import { maxJoined } from './words.ts';
 
+/** Together, these match right after a comma of a number below one trillion. Java allows no repeated group in a lookbehind. */
+const afterDigitGroups = String.raw`(?<=(?<!\d,?)\d{1,3},(?:\d{3},)?(?:\d{3},)?)`;
+const beforeDigitGroups = String.raw`(?=\d{3}(?:,\d{3}){0,2}(?!,?\d))`;
+
 /**
  * How texts become words: without accents, and both joined and separate at hyphens and apostrophes, so that `xray`,
  * `x-ray` and `x ray` find "X-ray". Plurals of English words are also indexed as singulars, and `word-forms/` covers
@@ -23,10 +27,11 @@ export const analysis = {
     },
     // An accent may be a character of its own.
     accents: { type: 'pattern_replace', pattern: '[\\u0300-\\u036f]+', replacement: '' },
-    // Also removes the comma of "2,500", where `parts` would find 500. One pass over a text is cheaper than two.
+    // Also removes the comma of "2,500", where `parts` would find 500, but not those of a list such as "10,50,100". One pass
+    // over a text is cheaper than two.
     accents_and_thousands: {
       type: 'pattern_replace',
-      pattern: '[,\\u0300-\\u036f](?:(?<!,)|(?<=\\d,)(?=\\d{3}(?!\\d)))',
+      pattern: `[,\\u0300-\\u036f](?:(?<!,)|${afterDigitGroups}${beforeDigitGroups})`,
       replacement: '',
     },
     // A cursor holds the value by which a list is sorted, and has room for only so much.

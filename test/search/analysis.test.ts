@@ -5,7 +5,14 @@ import { call } from '../support/planbase.ts';
 import { createPlans } from '../support/searchable.ts';
 import { makeOrg } from './own-org.ts';
 
-const names = ['Ash $2,500 Gold', 'Elm 500 Gold', 'Oak 1,500,000 Gold', 'Fir 20,5000'];
+const names = [
+  'Ash $2,500 Gold',
+  'Elm 500 Gold',
+  'Oak 1,500,000 Gold',
+  'Fir 20,5000',
+  'Rx 10,50,900',
+  'Rx 700,800,60',
+];
 const { plan, headers } = await makeOrg();
 await createPlans(
   names.map((planName, at) => plan(`${at}`, { planName })),
@@ -21,6 +28,15 @@ test.each([
 ])('"%s" lists only %s', async (q, planName) => {
   const answer = await call('GET', `/v1/plans?${new URLSearchParams({ q })}`, { headers });
   expect(await answer.json()).toMatchObject({ items: [{ planName }] });
+});
+
+test.each([
+  ['900', 'Rx 10,50,900'],
+  ['700', 'Rx 700,800,60'],
+])('a match for %s finds that number in the list %s', async (text, planName) => {
+  const body = { query: { match: { planName: text } } };
+  const answer = await call('POST', '/v1/search', { headers, body });
+  expect(await answer.json()).toMatchObject({ hits: [{ source: { planName } }] });
 });
 
 // Official distributions implement every option.
