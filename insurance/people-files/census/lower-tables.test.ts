@@ -59,6 +59,7 @@ test.each([
   ['ages under a header for dates', `${byAge}Name,DOB,ZIP,Monthly Salary\nEli,50,77004,4000\n`],
   ['a person named Sum', `${byAge}Name,Age,ZIP,Monthly Salary\nSum,39,77004,4000\n`],
   ['a person named Max', `${byAge}Name,Age,ZIP,Monthly Salary\nMax,39,77004,4000\n`],
+  ['a group that would pass for a person', `${byAge}Summary,Age,ZIP,Salary\nAll staff,39,77004,64000\n`],
   ['people without names', `${byAge}Team,Age,ZIP,Monthly Salary\nSales,39,77004,4000\n`],
 ])('a second table with %s is refused', async (_, text) => {
   await expect(read(text)).rejects.toThrow('row 4 has the header of a second table');

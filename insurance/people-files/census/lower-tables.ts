@@ -27,6 +27,7 @@ interface LowerTable {
 
 const nameColumns = ['name', 'firstName', 'lastName'];
 const personalColumns = [...nameColumns, 'id', 'familyId', 'ssn', 'relationship', 'birth'];
+const isPersonal = (name = '') => personalColumns.includes(toBase(name));
 const isStatistic = isOneOf(
   'average*, avg, median, minimum, maximum, lowest, highest, youngest, oldest, [grand] total/totals',
 );
@@ -42,7 +43,7 @@ const maxAge = 120;
 export function checkLowerTables(rows: readonly TableRow[], header: Header, day: string): TableRow[] {
   const firstNames = header.texts.map(toColumn);
   return splitLowerTables(rows, header).flatMap((table) => {
-    const hasPersonalColumn = table.names.some((name = '') => personalColumns.includes(toBase(name)));
+    const hasPersonalColumn = table.names.some(isPersonal);
     const isSummary = ({ cells }: TableRow) => {
       const label = cells.map(textOf).find(Boolean) ?? '';
       return isStatistic(label) || (!hasPersonalColumn && isStatisticOrName(label));
@@ -57,7 +58,8 @@ export function checkLowerTables(rows: readonly TableRow[], header: Header, day:
         [header.texts[at] ?? '', textOf(table.header.cells[at])],
         people.map(({ cells }) => textOf(cells[at])),
       );
-    if (people.length > 0 && !table.differing.every(isSameColumn))
+    const mayBeGroups = !hasPersonalColumn && firstNames.some(isPersonal);
+    if (people.length > 0 && (mayBeGroups || !table.differing.every(isSameColumn)))
       throw toSecondTableError(table.header.place);
     return table.rows.filter(isSummary);
   });
