@@ -1,5 +1,5 @@
 /** The remedies under "Past breaks" in docs/operate/upgrade.md compile. */
-import type { Hit, Planbase } from './index.ts';
+import type { Hit, Planbase, Schemas } from './index.ts';
 
 export function useUntypedSource(hit: Hit): unknown[] {
   const source: Record<string, unknown> = hit.source ?? {};
@@ -15,4 +15,11 @@ export function passOnlyRevision(
   row: { revision: number; reason: null },
 ): Promise<void> {
   return plans.delete('gold', { revision: row.revision });
+}
+
+export function selectByNames(
+  field: Extract<Schemas['NumberField'], Schemas['SourceField']>,
+  relation: Extract<Schemas['ChildRelation'] | Schemas['ParentRelation'], Schemas['Relation']>,
+): Schemas['SearchRequest'] {
+  return { query: { term: { relation } }, sort: [field], _source: [field] };
 }
