@@ -45,6 +45,26 @@ test('sends a request to its preferred node, and to another once that has failed
   expect(await send()).toHaveProperty('types');
 });
 
+test('spreads requests over all other nodes once one of the preferred nodes has failed', async () => {
+  const headers = { 'x-elastic-product': 'Elasticsearch' };
+  const serve = (name) =>
+    Bun.serve({ hostname: '127.0.0.1', port: 0, fetch: () => Response.json({ name }, { headers }) });
+  await using failing = serve('failing');
+  await using holder = serve('holder');
+  await using third = serve('third');
+  const ofAll = openSearch([failing.url.href, holder.url.href, third.url.href], 60_000);
+  const context = { preferredHosts: [failing.url.host, holder.url.host] };
+  const listAnswering = async () => {
+    const names = new Set();
+    for (let count = 0; count < 10; count++)
+      names.add((await ofAll.transport.request({ method: 'GET', path: '/' }, { context })).name);
+    return names;
+  };
+  expect(await listAnswering()).toEqual(new Set(['failing', 'holder']));
+  await failing.stop(true);
+  expect(await listAnswering()).toEqual(new Set(['holder', 'third']));
+});
+
 test('names the supported versions if the server has another one', async () => {
   const other = openSearch([server.url.href], 5_000);
   await expect(other.transport.request({ method: 'GET', path: '/other' })).rejects.toThrow('7.17, 8, or 9');
