@@ -121,14 +121,14 @@ function ofCondition(subject: Subject, { field, values, bounds }: Condition): Qu
   return more.length === 0 ? hasToken(token) : { terms: { joinTokens: [token, ...more] } };
 }
 
-/** Matches a range of numbers. An open end is closed at infinity, or it would also match the tokens of other fields. */
-function ofRange(
-  subject: Subject,
-  field: string,
-  { gt, gte = -Infinity, lt, lte = Infinity }: Bounds,
-): Query {
+/**
+ * Matches a range of numbers. An open end must be closed, or it would also match the tokens of other fields. The lower one
+ * is closed at the field's prefix, because each digit of the long token for -Infinity would add to the range's automaton.
+ */
+function ofRange(subject: Subject, field: string, { gt, gte, lt, lte = Infinity }: Bounds): Query {
   const toBound = (value: FieldValue) => toToken(subject, field, value);
-  const lower = gt === undefined ? { gte: toBound(gte) } : { gt: toBound(gt) };
+  const least = gte === undefined ? toPrefix(subject, field) : toBound(gte);
+  const lower = gt === undefined ? { gte: least } : { gt: toBound(gt) };
   const upper = lt === undefined ? { lte: toBound(lte) } : { lt: toBound(lt) };
   return { range: { joinTokens: { ...lower, ...upper } } };
 }
