@@ -75,6 +75,8 @@ export class Search extends Client {
   changedFields: readonly string[] = [];
   /** Whether searches are known to read a generation with the fields of `words.ts`; `watchLiveFields` updates it. */
   hasWords = false;
+  /** Whether that generation is known to have the field of `plan-hits.ts`; `watchLiveFields` updates it. */
+  hasPlanHits = false;
   /** Whether every plan in the live generation is known to have its tokens. The API asks a `TokenCheck`. */
   hasTokens = (): boolean => false;
   /** The epoch in which `requireNewFields` has found them in every plan. */

@@ -6,6 +6,7 @@ import { tree } from './generated/tree.ts';
 import { listTokens } from './joins/tokens.ts';
 import { copyOwnAmounts } from './own-amounts.ts';
 import { listPlaces } from './places.ts';
+import { encodePlanHit } from './plan-hits.ts';
 import { toWordFields } from './words.ts';
 
 /** The parts of a plan at one revision from which its documents are made. */
@@ -64,7 +65,11 @@ export function planDocuments({ plan, revision, body, bucket, checksum }: PlanAt
       bucket,
       checksum,
       ...(repeatsCode && { repeatsCode: 1 }),
-      ...(parentId === undefined && { joinTokens: tokens.join(' '), ...copyOwnAmounts(nodes) }),
+      ...(parentId === undefined && {
+        joinTokens: tokens.join(' '),
+        ...copyOwnAmounts(nodes),
+        planHit: encodePlanHit(id, Number(revision), fields),
+      }),
     },
   }));
 }

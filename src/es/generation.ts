@@ -9,6 +9,7 @@ import { ensureIndex } from './indices.ts';
 import { tokensMapping } from './joins/tokens.ts';
 import { ownAmountsMapping } from './own-amounts.ts';
 import { placesMapping } from './places.ts';
+import { planHitMapping } from './plan-hits.ts';
 import { wordsMapping } from './words.ts';
 
 // Earlier releases export it from this module.
@@ -34,6 +35,7 @@ export const properties = {
   ...wordsMapping,
   ...tokensMapping,
   ...ownAmountsMapping,
+  ...planHitMapping,
   /** `NAME:VALUE` of each attribute of a plan: the names are free, and the mapping is strict. */
   attributes: { type: 'keyword' },
   premiums: placesMapping,

@@ -22,8 +22,8 @@ interface Field {
 type Fields = Readonly<Record<string, Field>>;
 
 /**
- * Keeps `search.changedFields` and `hasWords` up to date, until `signal` is aborted. A generation's mapping never changes,
- * so this reads one only when another generation has become live, or while a rebuild may move the alias.
+ * Keeps `search.changedFields`, `hasWords`, and `hasPlanHits` up to date, until `signal` is aborted. A generation's mapping
+ * never changes, so this reads one only when another generation has become live, or while a rebuild may move the alias.
  *
  * @param readGenerations returns the live generation, and the one that a running rebuild fills
  */
@@ -45,7 +45,9 @@ export async function watchLiveFields(
       if (found.length > 0 && `${found}` !== `${search.changedFields}`)
         logger.warn({ fields: found }, 'index has fields of other types');
       search.changedFields = found;
-      search.hasWords = live !== undefined && mappings.every((fields) => 'words' in fields);
+      const hasField = (name: string) => live !== undefined && mappings.every((fields) => name in fields);
+      search.hasWords = hasField('words');
+      search.hasPlanHits = hasField('planHit');
       known = live;
     } catch (error) {
       // Without the index, searches fail by themselves.

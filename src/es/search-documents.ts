@@ -1,7 +1,8 @@
-import { errors } from '@elastic/elasticsearch';
+import { errors, type estypes } from '@elastic/elasticsearch';
 import type { Aggregation, Highlight, Query, Search, SortClause } from './client.ts';
 import { requireSameTypes } from './live-fields.ts';
 import { withoutFirstRound } from './pages.ts';
+import { sendForPlanHits } from './plan-hits.ts';
 import { mapSearchErrors } from './search-errors.ts';
 import { sendWithWordForms } from './word-forms/send-with-forms.ts';
 
@@ -20,6 +21,8 @@ export interface DocumentSearch {
   readonly sort: readonly SortClause[];
   /** Without it, hits have only their ids. */
   readonly fetch?: Fetch;
+  /** Whether `sendForPlanHits` can return all that the hits need. */
+  readonly needsOnlyPlanHits?: boolean;
   readonly aggs?: Readonly<Record<string, Aggregation>>;
   readonly highlight?: Highlight;
   /** Whether to count hits, or the number up to which to count. */
@@ -113,32 +116,31 @@ export async function searchDocuments(
 ): Promise<FoundDocuments> {
   const { query, size, sort, aggs, highlight, trackTotalHits, timeoutMs, terminateAfter } = request;
   requireSameTypes(search, request);
+  const sent: estypes.SearchRequest = {
+    ...(page === undefined && { index: search.names.plans, ...toPreference(search) }),
+    ...(page !== undefined && {
+      pit: { id: page.pointInTime, keep_alive: `${Math.max(page.expiresAtMs - Date.now(), 1)}ms` },
+    }),
+    // These are the last hit's sort values. They go back to Elasticsearch unchanged, whatever their real types are.
+    ...(page?.after !== undefined && { search_after: [...page.after] as string[] }),
+    query,
+    ...(request.from !== undefined && { from: request.from }),
+    size,
+    sort: [...sort],
+    ...(request.fetch ?? { _source: false }),
+    ...(aggs !== undefined && { aggs: { ...aggs } }),
+    ...(highlight !== undefined && { highlight }),
+    track_total_hits: trackTotalHits,
+    timeout: `${timeoutMs}ms`,
+    terminate_after: terminateAfter,
+    allow_partial_search_results: true,
+    ...withoutFirstRound,
+  };
+  const hasTokens = page === undefined ? search.hasTokens : () => page.hasTokens === true;
+  const send = (each: estypes.SearchRequest) =>
+    sendWithWordForms(search, each, { owner: request.owner, signal }, hasTokens);
   const answer = await withPointInTime(
-    sendWithWordForms(
-      search,
-      {
-        ...(page === undefined && { index: search.names.plans, ...toPreference(search) }),
-        ...(page !== undefined && {
-          pit: { id: page.pointInTime, keep_alive: `${Math.max(page.expiresAtMs - Date.now(), 1)}ms` },
-        }),
-        // These are the last hit's sort values. They go back to Elasticsearch unchanged, whatever their real types are.
-        ...(page?.after !== undefined && { search_after: [...page.after] as string[] }),
-        query,
-        ...(request.from !== undefined && { from: request.from }),
-        size,
-        sort: [...sort],
-        ...(request.fetch ?? { _source: false }),
-        ...(aggs !== undefined && { aggs: { ...aggs } }),
-        ...(highlight !== undefined && { highlight }),
-        track_total_hits: trackTotalHits,
-        timeout: `${timeoutMs}ms`,
-        terminate_after: terminateAfter,
-        allow_partial_search_results: true,
-        ...withoutFirstRound,
-      },
-      { owner: request.owner, signal },
-      page === undefined ? search.hasTokens : () => page.hasTokens === true,
-    ),
+    request.needsOnlyPlanHits === true && search.hasPlanHits ? sendForPlanHits(sent, send) : send(sent),
   );
   // `RawAnswer` is the shape that Elasticsearch documents. The client's types lack inner hits and aggregations.
   const raw = answer as unknown as RawAnswer;

@@ -72,6 +72,21 @@ test('new fields work during a rebuild, until an earlier version writes a plan w
   await redis.hdel(state, 'rebuild');
 });
 
+test("the API reads plans' hits without their documents, unless a plan lacks its hit", async () => {
+  const ask = async () => {
+    const before = proxy.searches.length;
+    const { hits } = await (await send({ query: { term: { objectType: 'plan' } } })).json();
+    const sent = proxy.searches.slice(before).filter((each) => each.includes('objectType'));
+    return { hits, readsDocuments: sent.some((each) => each.includes('excludes')) };
+  };
+  await write('a');
+  await until('the API reads no documents', 60_000, async () => !(await ask()).readsDocuments);
+  const { hits } = await ask();
+  expect(hits).toMatchObject([{ objectId: planNumber('a').objectId, source: { objectType: 'plan' } }]);
+  await write('a', { planHit: undefined });
+  expect(await ask()).toEqual({ hits, readsDocuments: true });
+});
+
 test('the API rewrites a join when all plans have tokens, also for pages', async () => {
   await write('a');
   await untilRewritten();

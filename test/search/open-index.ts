@@ -7,16 +7,17 @@ import { Names } from '../../src/names.ts';
 
 export const timeoutMs = 60_000;
 
-/** Fills an index of its own. Returns one client that keeps all joins, and one that rewrites them. */
+/** Fills an index of its own. Returns one client that keeps all joins, one that rewrites them, and one that reads `planHit`. */
 export async function openIndex(indexed, shards: number) {
   const names = new Names(`test-${crypto.randomUUID().slice(0, 8)}`);
   const open = () => openSearch(process.env['ELASTICSEARCH_URLS'].split(','), timeoutMs, names);
   const [joining, rewriting] = [open(), Object.assign(open(), { hasTokens: () => true })];
+  const withPlanHits = Object.assign(open(), { hasPlanHits: true });
   const index = names.plans;
   await ensureHidden(joining, { index, store: 'test', shards });
   afterAll(async () => {
     await joining.indices.delete({ index });
-    await Promise.all([joining.close(), rewriting.close()]);
+    await Promise.all([joining, rewriting, withPlanHits].map((search) => search.close()));
   });
   // Only a shard with several segments needs the ordinals by which a test recognizes a join.
   for (const segment of [indexed.slice(0, 50), indexed.slice(50)]) {
@@ -38,5 +39,5 @@ export async function openIndex(indexed, shards: number) {
     await bulk({ search: joining }, steps);
     await joining.indices.refresh({ index });
   }
-  return { index, joining, rewriting };
+  return { index, joining, rewriting, withPlanHits };
 }

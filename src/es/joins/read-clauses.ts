@@ -36,7 +36,8 @@ export function readOnlyValue(clause: Query, field: string): FieldValue | undefi
   return condition?.field === field && condition.values?.length === 1 ? condition.values[0] : undefined;
 }
 
-const toList = (clauses: Bool['must']): Query[] => [clauses].flat().filter((clause) => clause !== undefined);
+export const toList = (clauses: Bool['must']): Query[] =>
+  [clauses].flat().filter((clause) => clause !== undefined);
 
 /** Splits a query into clauses that must all match. */
 export function listRequired(query: Query): Query[] {

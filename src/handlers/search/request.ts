@@ -1,4 +1,4 @@
-import { measureHit } from '../../es/cost/hit-size.ts';
+import { longTexts, measureHit } from '../../es/cost/hit-size.ts';
 import { tree } from '../../es/generated/tree.ts';
 import type { DocumentSearch } from '../../es/search-documents.ts';
 import { listAdvice } from './advice.ts';
@@ -6,8 +6,15 @@ import { compileAggregations, outermost } from './aggregations.ts';
 import { listSelectedLists } from './ambiguity.ts';
 import { type Compilation, type Schemas, searchBounds } from './compilation.ts';
 import { allRelations } from './fields.ts';
+import { intersect, listPossible } from './possible-relations.ts';
 import { compileQuery } from './queries.ts';
-import { checkHitOptions, compileFetch, compileHighlight, compileSort } from './result-options.ts';
+import {
+  checkHitOptions,
+  compileFetch,
+  compileHighlight,
+  compileSort,
+  listNamedSource,
+} from './result-options.ts';
 
 /** Default number of hits. */
 const defaultSize = 10;
@@ -46,7 +53,8 @@ export function compileSearch(
   if (isPaged && from > 0)
     compilation.fault('/from', 'must not be combined with paged or cursor; use one way of paging');
   const scoped = compilation.scopeHits(compiled);
-  if (compilation.faults.length === 0) advise(compilation, request);
+  const isValid = compilation.faults.length === 0;
+  if (isValid) advise(compilation, request);
   return {
     query: scoped,
     ...(from > 0 && { from }),
@@ -54,12 +62,23 @@ export function compileSearch(
     size: isPaged && size > 0 ? size + 1 : size,
     sort: compileSort(sort),
     fetch: compileFetch(request._source),
+    needsOnlyPlanHits: isValid && needsOnlyPlanHits(compilation, request),
     ...(aggregations !== undefined && isFirstPage && { aggs: aggregations }),
     ...(highlight !== undefined && { highlight: compileHighlight(highlight) }),
     trackTotalHits: request.track_total_hits ?? defaultTrackTotalHits,
     timeoutMs,
     terminateAfter: searchBounds.terminateAfter,
   };
+}
+
+function needsOnlyPlanHits(
+  { inner, hitRelations }: Compilation,
+  { query = { match_all: {} }, highlight, _source }: Schemas['SearchRequest'],
+): boolean {
+  const hasLongTexts = listNamedSource(_source).some((field) => longTexts.includes(field));
+  if (highlight !== undefined || inner.size > 0 || hasLongTexts) return false;
+  const relations = intersect(hitRelations, listPossible(query, tree.relation));
+  return relations.every((relation) => relation === tree.relation);
 }
 
 /** Earlier releases answered a search with misplaced parts, so that only gets advice. With paths, it is refused. */
