@@ -1,7 +1,7 @@
 /**
  * To return ten plans, Elasticsearch would decompress their documents, parse them with all their tokens and premiums, and
  * write the few fields of a hit again. That costs more than finding them. So a plan's document also has those fields as
- * one doc value, which Elasticsearch reads from a column of its own and returns as it is.
+ * one doc value, `planHit`, which Elasticsearch reads from a column of its own and returns as it is.
  */
 import type { estypes } from '@elastic/elasticsearch';
 import type { IndexedNode } from '../plan/document/tree.ts';
@@ -13,7 +13,7 @@ import { tree } from './generated/tree.ts';
 /** Unlike a keyword, a binary value is not kept in a sorted dictionary, which Elasticsearch would have to decompress. */
 export const planHitMapping = { planHit: { type: 'binary', doc_values: true } } as const;
 
-/** Returns the value of `planHit`. It omits long texts, so that it is as bounded in size as a usual hit. */
+/** Returns the value of `planHit`. If a changed contract gives plans long texts, it omits them, and so stays small. */
 export function encodePlanHit(planId: string, revision: number, fields: IndexedNode['fields']): string {
   const short = Object.entries(fields).filter(([field]) => !longTexts.includes(field));
   const source = { ...Object.fromEntries(short), [joinField]: tree.relation, planId, revision };
@@ -30,34 +30,33 @@ const byScore = { _score: { order: 'desc' } };
 /** A plan has its own ID in `planId`. That field sorts faster than `objectId`, which has the IDs of all children, too. */
 const byPlanId = { planId: { order: 'asc' } } as const;
 
-type Source = { readonly planId: string };
-type Answer = estypes.SearchResponse<unknown>;
-
 /**
  * Sends a search whose hits can only be plans, and returns them as if they had been read from their documents. A plan
- * lacks the value if an earlier version has indexed it. Then the search is sent again as it was given.
+ * lacks the value if an earlier version has indexed it during an upgrade or a rollback. Then the search is sent a second
+ * time, as it was given.
  *
  * @param request whose sort ends with the ID. It has no highlights, inner hits, or long texts, which need the documents.
  */
 export async function sendForPlanHits(
   request: estypes.SearchRequest,
-  send: (request: estypes.SearchRequest) => Promise<Answer>,
-): Promise<Answer> {
+  send: (request: estypes.SearchRequest) => Promise<estypes.SearchResponse>,
+): Promise<estypes.SearchResponse> {
   const criteria = [request.sort ?? []].flat().slice(0, -1);
   // If all scores are equal, Elasticsearch need not calculate them. Pages keep them, because cursors have sort values.
   const isSortedByScore = request.pit === undefined && Bun.deepEquals(criteria, [byScore]);
   const score = isSortedByScore ? findConstantScore(request.query ?? {}) : undefined;
   const sort = score === undefined ? [...criteria, byPlanId] : [byPlanId];
   const answer = await send({ ...request, sort, _source: false, docvalue_fields: ['planHit'], querystring });
-  for (const hit of answer.hits.hits) {
-    const encoded: string | undefined = hit.fields?.['planHit']?.[0];
-    if (encoded === undefined) return send(request);
-    const source: Source = JSON.parse(Buffer.from(encoded, 'base64').toString());
-    hit._id = source.planId;
-    hit._source = source;
-    if (score === undefined) continue;
-    hit._score = score;
-    hit.sort = [score, source.planId];
-  }
-  return answer;
+  const hits = answer.hits.hits.map((hit) => decodePlanHit(hit, score));
+  if (!hits.every((hit) => hit !== undefined)) return send(request);
+  return { ...answer, hits: { ...answer.hits, hits } };
+}
+
+/** @param score that of every hit, if the search has left it out of the sort */
+function decodePlanHit(hit: estypes.SearchHit, score: number | undefined): estypes.SearchHit | undefined {
+  const encoded: string | undefined = hit.fields?.['planHit']?.[0];
+  if (encoded === undefined) return undefined;
+  const source: { readonly planId: string } = JSON.parse(Buffer.from(encoded, 'base64').toString());
+  const decoded = { ...hit, _id: source.planId, _source: source };
+  return score === undefined ? decoded : { ...decoded, _score: score, sort: [score, source.planId] };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { searchDocuments } from '../../src/es/search-documents.ts';
+import { closePointInTime, openPointInTime, searchDocuments } from '../../src/es/search-documents.ts';
 import { Compilation } from '../../src/handlers/search/compilation.ts';
 import { compileSearch } from '../../src/handlers/search/request.ts';
 import { toHit } from '../../src/handlers/search/results.ts';
@@ -57,6 +57,21 @@ test.each([
   const { hits, readsDocuments } = await find(withDocuments, body);
   expect({ hasHits: hits.length > 0, readsDocuments }).toEqual({ hasHits: true, readsDocuments: true });
   expect(await find(withPlanHits, body)).toEqual({ hits, readsDocuments: false });
+});
+
+test('a page without documents continues one that has read them, as during an upgrade', async () => {
+  const request = compileSearch(new Compilation({ all: true }), { query: hasCostShare }, timeoutMs, true);
+  const pointInTime = await openPointInTime(withDocuments, timeoutMs);
+  const readPage = async (search, after?) => {
+    const page = { pointInTime, after, expiresAtMs: Date.now() + timeoutMs };
+    const { hits } = await searchDocuments(search, request, page, signal);
+    return hits.hits.map(({ _id, sort }) => ({ _id, sort }));
+  };
+  const after = (await readPage(withDocuments)).at(-1).sort;
+  const second = await readPage(withPlanHits, after);
+  expect(second).toHaveLength(10);
+  expect(second).toEqual(await readPage(withDocuments, after));
+  await closePointInTime(withDocuments, pointInTime);
 });
 
 test('random searches have the same hits with and without documents', async () => {

@@ -11,6 +11,7 @@ interface HitOptions {
   readonly sort?: Sort | undefined;
   readonly highlight?: Tags;
   readonly _source?: unknown;
+  readonly docvalue_fields?: readonly unknown[];
 }
 
 /** A benefit's long texts, which a hit has only if the search names them. */
@@ -24,10 +25,13 @@ const nameCharacters = 1_000;
 const nameBytes = 4 * nameCharacters;
 /** All other fields of a document together, which are ids, labels and numbers. */
 const otherBytes = 3_000;
+/** The field of `plan-hits.ts` has a name and all other fields, in base64. */
+const planHitBytes = Math.ceil(((nameBytes + otherBytes) * 4) / 3);
 const sortValueBytes = 300;
 
 /** Returns the maximum size of a hit or an inner hit with these options, in bytes. */
-export function measureHit({ sort = [], highlight, _source: source }: HitOptions): number {
+export function measureHit({ sort = [], highlight, _source: source, docvalue_fields }: HitOptions): number {
+  if (docvalue_fields?.includes('planHit')) return planHitBytes + listNameFields(sort).length * nameBytes;
   const names = listNameFields(sort).length + (source === false ? 0 : 1);
   const textBytes = names * nameBytes + countLongTexts(listIncluded(source)) * longTextBytes;
   return otherBytes + textBytes + (highlight === undefined ? 0 : measureHighlight(highlight));

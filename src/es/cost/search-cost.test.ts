@@ -78,3 +78,8 @@ test('a fuzzy word becomes slow when it is built again for each inner hit', () =
   expect(measureSearch({ query: join(fuzzy) }, 1).isSlow).toBe(false);
   expect(measureSearch({ query: join(fuzzy, { inner_hits: {} }) }, 1).isSlow).toBe(true);
 });
+
+test('a hit from planHit counts as larger than one from its document, because it is in base64', () => {
+  const encoded = measureSearch({ size: 100, _source: false, docvalue_fields: ['planHit'] }, 1);
+  expect(encoded.bytes).toBeGreaterThan(measureSearch({ size: 100 }, 1).bytes);
+});

@@ -53,6 +53,7 @@ export function compileSearch(
   if (isPaged && from > 0)
     compilation.fault('/from', 'must not be combined with paged or cursor; use one way of paging');
   const scoped = compilation.scopeHits(compiled);
+  // `advise` and `needsOnlyPlanHits` walk the request again, which only a valid one is small enough for.
   const isValid = compilation.faults.length === 0;
   if (isValid) advise(compilation, request);
   return {
@@ -71,6 +72,7 @@ export function compileSearch(
   };
 }
 
+/** Whether every hit is sure to be a plan, of which the search needs only the fields that `sendForPlanHits` returns. */
 function needsOnlyPlanHits(
   { inner, hitRelations }: Compilation,
   { query = { match_all: {} }, highlight, _source }: Schemas['SearchRequest'],
