@@ -37,7 +37,7 @@ export const searchBench: Bench = {
   name: 'search',
   about:
     "CPU, time, and rate of searches in 1,000, 6,000, and 22,059 plans, beside Elasticsearch's plain has_child",
-  minutes: 15,
+  minutes: 12,
   parts: ['redis', 'issuer', 'es01', 'es02', 'es03'],
   run: async (place) => describe((await measure(place, [ownRoot])).rows),
   async compare(place, roots) {
