@@ -1,4 +1,4 @@
-import{r,e,Zn}from"./main-mjrm79et.js";var s=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
+import{r,e,Zn}from"./main-yr8mrbj0.js";var l=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
 .dropdown {
   position: relative;
 }
@@ -78,6 +78,11 @@ import{r,e,Zn}from"./main-mjrm79et.js";var s=`/* The menu of those who are signe
   font-weight: 600;
   text-decoration: none;
 }
+.account .own-org {
+  padding: 0.5rem 1rem;
+  font-size: 0.875rem;
+  overflow-wrap: anywhere;
+}
 .account summary > span > :not(.hide) {
   display: block;
   max-width: 11rem;
@@ -116,4 +121,4 @@ import{r,e,Zn}from"./main-mjrm79et.js";var s=`/* The menu of those who are signe
     max-width: none;
   }
 }
-`;var l=new CSSStyleSheet;l.replaceSync(s);document.adoptedStyleSheets=[...document.adoptedStyleSheets,l];function u(n){let{entries:o,user:a}=n,i=o.filter(({isForStaff:t})=>!t);return e(r,{children:[e("div",{class:"staff-menu",lang:"en",children:[o.filter(({isForStaff:t})=>t).map(d),i.length>0&&e(Zn,{label:"Quotes",class:i.some(({isCurrent:t})=>t)?"current":"",children:i.map(d)})]}),e("div",{class:"staff-menu account",lang:"en",children:e(Zn,{label:e("span",{translate:!1,children:[e("span",{class:"hide",children:"Signed in as "}),e("span",{children:a.sub??"Account"})," ",e("small",{children:a.org})]}),children:e("button",{type:"button",class:"link",onClick:n.onSignOut,children:"Sign out"})})})]})}function d({label:n,href:o,isCurrent:a}){return e("a",{href:o,"aria-current":a?"page":void 0,children:n},n)}export{u as StaffMenu};
+`;var c=new CSSStyleSheet;c.replaceSync(l);document.adoptedStyleSheets=[...document.adoptedStyleSheets,c];function y(n){let{entries:o}=n,{sub:a="Account",subject:p=a,name:f=p,org:i,hasAllOrgs:d}=n.user,s=o.filter(({isForStaff:t})=>!t);return e(r,{children:[e("div",{class:"staff-menu",lang:"en",children:[o.filter(({isForStaff:t})=>t).map(m),s.length>0&&e(Zn,{label:"Quotes",class:s.some(({isCurrent:t})=>t)?"current":"",children:s.map(m)})]}),e("div",{class:"staff-menu account",lang:"en",children:e(Zn,{label:e("span",{translate:!1,children:[e("span",{class:"hide",children:"Signed in as "}),e("span",{children:f})," ",e("small",{children:d?"All organizations":i})]}),children:[d&&i!==void 0&&e("p",{class:"own-org",children:["Your new plans belong to ",i,"."]}),e("button",{type:"button",class:"link",onClick:n.onSignOut,children:"Sign out"})]})})]})}function m({label:n,href:o,isCurrent:a}){return e("a",{href:o,"aria-current":a?"page":void 0,children:n},n)}export{y as StaffMenu};
