@@ -4,6 +4,7 @@ import { listWrites } from '../../src/client/change-sets/history.ts';
 import { call } from '../support/planbase.ts';
 import { startApi } from '../support/role.ts';
 import { openOrg, put, remove } from '../support/transactions.ts';
+import { whenVisible } from '../support/when-visible.ts';
 
 const { url: base } = await startApi({ PLANS_PER_ORG: '1' });
 
@@ -37,7 +38,7 @@ test('an undo counts on the room that its own deletions make', async () => {
   const [, { revision }] = (await transact([remove(first), put(second)], inSet)).items;
   await transact([put({ ...second, planType: 'HMO' }, revision)], inSet);
   const send = (method, path, body, headers) =>
-    call(method, path, { base, body, headers: { ...authorized, ...headers } });
+    whenVisible(() => call(method, path, { base, body, headers: { ...authorized, ...headers } }));
   const undo = new Undo(send, await listWrites(send, { changeSet: 'swap' }));
   expect(await undo.run()).toMatchObject({ deleted: 1, restored: 1, conflicts: [] });
 });

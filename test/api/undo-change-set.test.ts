@@ -6,11 +6,12 @@ import { newUndoId } from '../../src/client/change-sets/names.ts';
 import { readUndone, toListed } from '../../src/client/change-sets/undone.ts';
 import { call } from '../support/planbase.ts';
 import { openOrg, put, remove } from '../support/transactions.ts';
+import { whenVisible } from '../support/when-visible.ts';
 
 async function open() {
   const own = await openOrg();
   const send = (method, path, body, headers) =>
-    call(method, path, { body, headers: { ...own.authorized, ...headers } });
+    whenVisible(() => call(method, path, { body, headers: { ...own.authorized, ...headers } }));
   const read = async (objectId) => {
     const { status, headers, ...plan } = await own.get(`/v1/plans/${objectId}`);
     return status === 200 ? { plan, revision: Number(headers.get('etag').replaceAll('"', '')) } : undefined;

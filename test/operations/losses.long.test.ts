@@ -13,6 +13,7 @@ import { startPlanbase, waitMs } from '../support/own-planbase.ts';
 import { call, elasticsearch, until } from '../support/planbase.ts';
 import { freePort, takeSnapshot } from '../support/redis.ts';
 import { openOrg, patch, put, remove, undo } from '../support/transactions.ts';
+import { whenVisible } from '../support/when-visible.ts';
 
 const planbase = await startPlanbase({ ANTI_ENTROPY_MS: '3600000' });
 const { names, roles, redis } = planbase;
@@ -212,7 +213,9 @@ test('recover gives no advice about markets if no plan is in one', async () => {
 
 test('a lost undo has no label, and after recover its deletion is marked and its label is partial', async () => {
   const send = (method, path, body, headers) =>
-    call(method, path, { base: roles.api.url, body, headers: { ...authorized, ...headers } });
+    whenVisible(() =>
+      call(method, path, { base: roles.api.url, body, headers: { ...authorized, ...headers } }),
+    );
   const readLabel = async () => {
     await get('/v1/revisions?changeSet=wrong');
     const { items } = await listChangeSets(send, {});
