@@ -40,6 +40,7 @@ files:
   src/insurance/plan-files/json/plan-file.ts: src/client/files/plan-file.ts
   src/insurance/plan-files/json/split-json.ts: src/client/files/split-json.ts
   src/insurance/sheets/decode.ts: src/client/files/decode.ts
+  src/routes/search-spellings.ts: src/handlers/search/spellings.ts
   src/web/admin/search/workbook.ts: web/admin/search/download.tsx
   src/web/shop/enroll/loss.ts: web/ui/deadline.ts
   docs/api.md: docs/store/api.md

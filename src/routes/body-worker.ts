@@ -1,9 +1,9 @@
 /** The thread of a `BodyScreen`. It answers each question with a refusal, or with null for a valid body. */
 import { parentPort } from 'node:worker_threads';
+import { addRemedies } from '../handlers/search/remedies.ts';
+import { respellBody } from '../handlers/search/spellings.ts';
 import { judgeBody } from './body-verdict.ts';
 import * as checks from './generated/validators.js';
-import { addRemedies } from './search-remedies.ts';
-import { respellBody } from './search-spellings.ts';
 
 export interface Question {
   readonly bytes: Uint8Array;

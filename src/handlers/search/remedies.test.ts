@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
-import { checkSearchRequest } from './generated/validators.js';
-import { addRemedies } from './search-remedies.ts';
+import { checkSearchRequest } from '../../routes/generated/validators.js';
+import { addRemedies } from './remedies.ts';
 
 const refuse = (search) => addRemedies(checkSearchRequest(search), search, checkSearchRequest);
 const term = (field) => ({ query: { term: { [field]: 1 } } });

@@ -2,9 +2,9 @@
  * Elasticsearch accepts several spellings of a search, and Kibana writes others than the contract's schema. This rewrites
  * those that `SearchRequest` lists in words. Whatever has no exact equivalent stays, so that the schema refuses it.
  */
-import { properties } from '../es/generated/mapping.ts';
-import { isObject, type Json, type JsonObject } from '../lib/json/value.ts';
-import { type Check, checkSearchRequest } from './generated/validators.js';
+import { properties } from '../../es/generated/mapping.ts';
+import { isObject, type Json, type JsonObject } from '../../lib/json/value.ts';
+import { type Check, checkSearchRequest } from '../../routes/generated/validators.js';
 
 type Respell = (value: Json) => Json;
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
+import { checkSearchRequest } from '../../routes/generated/validators.js';
 import { judgeBody } from './body-verdict.ts';
-import { checkSearchRequest } from './generated/validators.js';
-import { respellBody } from './search-spellings.ts';
+import { respellBody } from './spellings.ts';
 
 const encode = (search) => new TextEncoder().encode(JSON.stringify(search));
 const judge = (search) => judgeBody(encode(search), checkSearchRequest, undefined, respellBody);

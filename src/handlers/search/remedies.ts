@@ -2,11 +2,11 @@
  * The validator refuses an unknown name with a list of all allowed ones. A search allows more than a hundred fields, so
  * this says what to write instead. Like the validator's messages, a remedy repeats no text of the client.
  */
-import { properties } from '../es/generated/mapping.ts';
-import { nodes, splitPath, toPath, withoutKeyword } from '../es/paths.ts';
-import { unsearchablePaths } from '../es/plan-schema.ts';
-import { countTypos } from '../lib/count-typos.ts';
-import { type Check, checkSearchRequest, type Fault } from './generated/validators.js';
+import { properties } from '../../es/generated/mapping.ts';
+import { nodes, splitPath, toPath, withoutKeyword } from '../../es/paths.ts';
+import { unsearchablePaths } from '../../es/plan-schema.ts';
+import { countTypos } from '../../lib/count-typos.ts';
+import { type Check, checkSearchRequest, type Fault } from '../../routes/generated/validators.js';
 
 const useWords = 'use multi_match with fields such as planName and benefits.name, or GET /v1/plans?q=';
 const useHitSource = 'use _source';
