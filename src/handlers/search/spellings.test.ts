@@ -1,6 +1,6 @@
 import { expect, test } from 'bun:test';
+import { judgeBody } from '../../routes/body-verdict.ts';
 import { checkSearchRequest } from '../../routes/generated/validators.js';
-import { judgeBody } from './body-verdict.ts';
 import { respellBody } from './spellings.ts';
 
 const encode = (search) => new TextEncoder().encode(JSON.stringify(search));
