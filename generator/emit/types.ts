@@ -17,9 +17,18 @@ const combining = ['allOf', 'anyOf', 'oneOf', 'not', 'if', 'then', 'else'];
  */
 export async function listTypes(document: JsonObject): Promise<string> {
   const plain = JSON.stringify(document, (_key, value: unknown) => {
-    if (!isObject(value) || !scalars.has(value.type)) return value;
+    if (!isObject(value)) return value;
+    // Otherwise, `additionalProperties: true` would make each value `unknown`.
+    if (hasPatternForEveryName(value)) return { ...value, additionalProperties: false };
+    if (!scalars.has(value.type)) return value;
     return Object.fromEntries(Object.entries(value).filter(([key]) => !combining.includes(key)));
   });
   // Clients may omit properties with a default.
   return astToString(await openapiTS(plain, { defaultNonNullable: false, silent: true }));
+}
+
+/** Whether `patternProperties` describes every name that `propertyNames` allows, so that no property is additional. */
+function hasPatternForEveryName({ propertyNames, patternProperties }: JsonObject): boolean {
+  if (!isObject(propertyNames) || !isObject(patternProperties)) return false;
+  return Object.keys(patternProperties).some((pattern) => pattern === propertyNames['pattern']);
 }

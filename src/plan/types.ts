@@ -5,6 +5,7 @@ type Schemas = components['schemas'];
 
 export type Plan = Schemas['Plan'];
 export type Benefit = Schemas['Benefit'];
+export type Custom = Schemas['Custom'];
 export type Premium = Schemas['Premium'];
 export type CostShares = Schemas['MemberCostShare'];
 export type MarketDeclaration = Schemas['MarketDeclaration'];

@@ -419,7 +419,7 @@ describe('request bodies', () => {
   ])('with an unknown property in %s are pointed to attributes: %p', async (_, isAdvised, path, body) => {
     const { errors } = await readProblem(await send('POST', path, json, JSON.stringify(body)));
     const { detail } = errors.find(({ pointer }) => pointer.endsWith('/color'));
-    expect(detail.includes('; put your own properties in "attributes"')).toBe(isAdvised);
+    expect(detail.includes('; put your own properties in "custom"')).toBe(isAdvised);
   });
 
   test('may have the maximum length, and return 413 beyond it', async () => {

@@ -1162,6 +1162,7 @@ export interface components {
             fractureCost?: components["schemas"]["Amount"];
             /** @description The services that the plan covers or excludes, with their cost sharing. */
             benefits?: components["schemas"]["Benefit"][];
+            custom?: components["schemas"]["Custom"];
         };
         /**
          * @description A plan's monthly rates in one rating area, before tax credits. A rating area is a region of a state within which a plan's rates do not vary by location.
@@ -1260,6 +1261,7 @@ export interface components {
             objectId: components["schemas"]["ObjectId"];
             /** @constant */
             objectType: "planservice";
+            custom?: components["schemas"]["Custom"];
         };
         /** @description A medical service. */
         Service: {
@@ -1319,7 +1321,7 @@ export interface components {
             [key: string]: string;
         };
         /**
-         * @description Custom properties of the plan.
+         * @description Texts that are published with the plan. For private or typed fields, use `custom`.
          * @example {
          *       "hsaEligible": "Yes"
          *     }
@@ -1327,6 +1329,23 @@ export interface components {
         Attributes: {
             [key: string]: string;
         };
+        /**
+         * @description Your own fields. Each is a string, a number, a boolean, or a list of those. A plan can have 5,000 values, including those of its benefits and services. They are never published, and callers without a token do not get them.
+         * @example {
+         *       "starRating": 4.5,
+         *       "approvedOn": "2026-08-14",
+         *       "isFeatured": true,
+         *       "channels": [
+         *         "broker",
+         *         "web"
+         *       ]
+         *     }
+         */
+        Custom: {
+            [key: string]: string | number | boolean | components["schemas"]["CustomValue"][];
+        };
+        /** @description An item of a list in `custom`. */
+        CustomValue: string | number | boolean;
         PlanTier: {
             tier: components["schemas"]["Tier"];
             deductible?: components["schemas"]["Amount"];
@@ -1389,6 +1408,7 @@ export interface components {
             isExcludedFromOutOfPocketLimit?: boolean;
             exclusions?: string;
             notes?: string;
+            custom?: components["schemas"]["Custom"];
         };
         BenefitTier: {
             tier: components["schemas"]["Tier"];
@@ -1479,6 +1499,9 @@ export interface components {
             benefits?: {
                 [key: string]: unknown;
             }[] | null;
+            custom?: {
+                [key: string]: unknown;
+            } | null;
         } & {
             [key: string]: unknown;
         };
@@ -5136,6 +5159,7 @@ export interface components {
                 objectId: components["schemas"]["ObjectId"];
                 /** @constant */
                 objectType?: "planservice";
+                custom?: components["schemas"]["Custom"];
             }[];
             _org?: components["schemas"]["Org"];
             objectId?: components["schemas"]["ObjectId"];
@@ -5189,7 +5213,9 @@ export interface components {
                 isExcludedFromOutOfPocketLimit?: boolean;
                 exclusions?: string;
                 notes?: string;
+                custom?: components["schemas"]["Custom"];
             }[];
+            custom?: components["schemas"]["Custom"];
         };
         /** @description The type of a `patchPlan` body that is sent as `application/merge-patch+json`. */
         PlanMergePatch: {
@@ -5253,6 +5279,9 @@ export interface components {
             /** Format: double */
             fractureCost?: number | null;
             benefits?: components["schemas"]["Benefit"][] | null;
+            custom?: {
+                [key: string]: unknown;
+            } | null;
         };
         Health: {
             /** @constant */
@@ -8205,4 +8234,4 @@ export interface operations {
         };
     };
 }
-export const planProperties: readonly string[] = ["planCostShares","linkedPlanServices","_org","objectId","objectType","planType","creationDate","planName","issuer","planYear","validFrom","validTo","state","market","metalLevel","documents","attributes","premiums","ehbShare","offeredTo","birthCost","diabetesCost","fractureCost","benefits"];
+export const planProperties: readonly string[] = ["planCostShares","linkedPlanServices","_org","objectId","objectType","planType","creationDate","planName","issuer","planYear","validFrom","validTo","state","market","metalLevel","documents","attributes","premiums","ehbShare","offeredTo","birthCost","diabetesCost","fractureCost","benefits","custom"];
