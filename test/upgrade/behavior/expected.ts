@@ -17,6 +17,7 @@ export const expectedSince: Record<string, Record<string, (difference: Differenc
     'a search gets advice on a part that can have no effect': ({ request, at, before }) =>
       request === 'POST /v1/search' && at === '/headers/search-advice' && before === undefined,
   },
+  '7ae2c6ea': {},
 };
 
 /** Releases that miss a client's write after these requests. Today's code must miss none. */
