@@ -36,7 +36,24 @@ export class FirstWrite {
 /** Returns `/v1/transactions`, `/v1/plans`, or the path of one plan. */
 const toScope = (path: string): string => /^(\/[^/?]+){2,3}/.exec(path)?.[0] ?? path;
 
-/** Leaves out `If-Match`, so that a repeat after reading the plan again cannot apply a second time. */
+/**
+ * Leaves out `If-Match`, so that a repeat after reading the plan again cannot apply a second time. Like the API, it
+ * ignores the order of properties.
+ */
 async function describe(request: Request): Promise<string> {
-  return `${request.method} ${request.url} ${await request.clone().text()}`;
+  return `${request.method} ${request.url} ${toSortedJson(await request.clone().text())}`;
+}
+
+function toSortedJson(body: string): string {
+  try {
+    return JSON.stringify(JSON.parse(body), sortProperties);
+  } catch {
+    // A deletion has no body.
+    return body;
+  }
+}
+
+function sortProperties(_name: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -60,6 +60,39 @@ test('with a short timeoutMs, a silent stream is an outage only once a heartbeat
   expect((await next).code).toBe('no-response');
 });
 
+test.each([
+  { heartbeats: 'every second', gapMs: 1_000, pauseMs: 3_000 },
+  { heartbeats: 'every five seconds', gapMs: 5_000, pauseMs: 10_000 },
+  { heartbeats: 'that arrive together', gapMs: 0, pauseMs: 30_000 },
+])(
+  'after heartbeats $heartbeats, a timeoutMs of 3000 allows a pause of $pauseMs',
+  async ({ gapMs, pauseMs }) => {
+    jest.useFakeTimers();
+    using _ = { [Symbol.dispose]: () => jest.useRealTimers() };
+    async function pass(durationMs: number) {
+      await new Promise(setImmediate);
+      jest.advanceTimersByTime(durationMs);
+      await new Promise(setImmediate);
+    }
+    const { readable, writable } = new TransformStream();
+    const server = writable.getWriter();
+    const onOutage = jest.fn((error) => {
+      throw error;
+    });
+    const feed = follow(open([events(readable)]).planbase, { timeoutMs: 3_000, onOutage });
+    const ended = failure(Array.fromAsync(feed));
+    for (const position of [1, 2, 3]) {
+      await pass(gapMs);
+      await server.write(Buffer.from(`: heartbeat\nid: ${position}\n\n`));
+    }
+    await pass(pauseMs - 1);
+    expect(onOutage).not.toHaveBeenCalled();
+    await pass(2);
+    expect(onOutage).toHaveBeenCalled();
+    expect((await ended).code).toBe('no-response');
+  },
+);
+
 test('a signal ends follow while it waits for a change', async () => {
   const stop = new AbortController();
   const body = new ReadableStream({ start: (stream) => stream.enqueue(Buffer.from(change(1))) });

@@ -9,6 +9,7 @@ import type { ChangesQuery } from './changes.ts';
 import type { Planbase } from './client.ts';
 import type { Schemas } from './contract.ts';
 import { PlanbaseError, take } from './error.ts';
+import { HeartbeatPause } from './heartbeat-pause.ts';
 import { readLines } from './lines.ts';
 import { pickOptions } from './options.ts';
 import { outageStatuses, sleep, toDelayMs } from './retries.ts';
@@ -35,13 +36,9 @@ interface FeedEvent {
   readonly change?: Schemas['Change'];
 }
 
-/** An idle stream is silent between its heartbeats, and `FEED_HEARTBEAT_MS` can be up to 25 seconds. */
-const allowedPauseMs = 30_000;
-
 /** Yields each change once, as it happens, and resumes after outages. Throws `too-old` if the position has expired. */
 export function follow(client: Planbase, options: FollowOptions = {}): Feed {
-  const settings = { ...pickOptions(options), allowedPauseMs };
-  const planbase = client.with(settings);
+  const planbase = client.with(pickOptions(options));
   const feed: Feed = {
     since: options.since,
     async *[Symbol.asyncIterator]() {
@@ -64,10 +61,16 @@ async function* readThroughOutages(
   let hasConnected = false;
   for (let failures = 0; ; failures++) {
     try {
-      const body = await open(planbase, { ...options, since: feed.since });
+      // The next connection may reach a process with another interval.
+      const pause = new HeartbeatPause();
+      const settings = { signal, pause };
+      const body = await open(planbase.with(settings), { ...options, since: feed.since });
       hasConnected = true;
+      let askedMs = performance.now();
       for await (const event of readEvents(body, signal)) {
+        pause.noteEvent(event.change === undefined, askedMs);
         yield event;
+        askedMs = performance.now();
         failures = 0;
       }
     } catch (error) {

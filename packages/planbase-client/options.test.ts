@@ -59,6 +59,15 @@ test('the key of a change goes only to its first write, and to repeats of that',
   ]);
 });
 
+test("a repeat keeps a change's key with its properties in another order, but not with its lists reordered", async () => {
+  const { planbase, sent } = open([stored(1), stored(1), stored(1)]);
+  const { plans } = planbase.change({ idempotencyKey: 'job' });
+  await plans.create({ objectId: 'a', benefits: [{ name: 'X-ray', code: 'x-ray' }, { name: 'Lab' }] });
+  await plans.create({ benefits: [{ code: 'x-ray', name: 'X-ray' }, { name: 'Lab' }], objectId: 'a' });
+  await plans.create({ objectId: 'a', benefits: [{ name: 'Lab' }, { name: 'X-ray', code: 'x-ray' }] });
+  expect(sent('idempotency-key')).toEqual(['job', 'job', expect.stringMatching(/^\w{32}$/)]);
+});
+
 test.each([
   ['the API has refused', problem(422, 'invalid-body')],
   ['has lost its response', lost],

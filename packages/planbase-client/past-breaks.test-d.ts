@@ -23,3 +23,14 @@ export function selectByNames(
 ): Schemas['SearchRequest'] {
   return { query: { term: { relation } }, sort: [field], _source: [field] };
 }
+
+export function selectByOtherNames(
+  field: Extract<Schemas['GroupField'] | keyof Schemas['MatchPhraseClause'], Schemas['SourceField']>,
+): Schemas['SearchRequest'] {
+  return { _source: [field] };
+}
+
+export const labels: Partial<Record<keyof Schemas['HighlightFields'], string>> = {
+  planName: 'Plan',
+  name: 'Service',
+};

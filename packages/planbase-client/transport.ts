@@ -37,8 +37,8 @@ export interface Settings {
 export interface Transport extends Settings {
   readonly fetch: Fetch;
   readonly getToken: GetToken;
-  /** A stream may pause this long, even if `timeoutMs` is shorter. */
-  readonly allowedPauseMs?: number;
+  /** A stream may pause this long, even if `timeoutMs` is shorter. That time can change while the stream is read. */
+  readonly pause?: { readonly allowedMs: number };
 }
 
 const defaultTimeoutMs = 60_000;
@@ -215,11 +215,11 @@ export class Call {
     const cancel = () => reader.cancel().catch(() => {});
     const isImport = toResource(this.#path) === 'imports';
     const results = isImport && this.#body ? new ImportResults(new Uint8Array(this.#body)) : undefined;
-    const { timeoutMs = defaultTimeoutMs, allowedPauseMs = 0 } = this.#transport;
-    const pauseMs = Math.max(timeoutMs, allowedPauseMs);
+    const { timeoutMs = defaultTimeoutMs, pause } = this.#transport;
     return new ReadableStream({
       pull: async (controller) => {
         try {
+          const pauseMs = Math.max(timeoutMs, pause?.allowedMs ?? 0);
           const { done, value } = await this.#limit(() => reader.read(), pauseMs);
           if (done && results?.isComplete === false) throw new Error('Results are missing.');
           if (done) return controller.close();
