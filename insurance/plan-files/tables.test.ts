@@ -124,6 +124,17 @@ test('refuses rows that were sorted without their plans', async () => {
   expect(said).toContain('plans.csv row 3, plan: is empty.');
 });
 
+test('a name with composed accents agrees with the same name with combining ones', async () => {
+  const name = 'Clínica del Sol';
+  const { plans, said } =
+    await convert(`plan,planYear,planType,validFrom,deductible,issuer,benefit,covered,copay
+P,2026,HMO,2026-01-01,500,${name.normalize('NFC')},Primary care visit,yes,30
+P,2026,HMO,2026-01-01,500,${name.normalize('NFD')},X-ray,yes,30
+`);
+  expect(plans).toMatchObject([{ issuer: name }]);
+  expect(said.join()).not.toContain('contradicts');
+});
+
 test('uses no cell that contradicts another one', async () => {
   const other = visit.replace('1500,Visit,yes,$30', '2500,X-ray,yes,$5');
   expect(await read(withRows(visit, other))).toMatchObject({

@@ -175,7 +175,8 @@ export class Row {
     const values = new Map<string, Found>();
     for (const row of rows) {
       const cell = cellOf(row, column);
-      const key = textOf(cell).toLowerCase();
+      // An accented letter can be one character or two, which look the same.
+      const key = textOf(cell).normalize().toLowerCase();
       if (key !== '' && !values.has(key)) values.set(key, { row, cell });
     }
     const [first, ...others] = values.values();

@@ -58,3 +58,21 @@ test('a swallowed row is refused although it has only numbers and codes', async 
   const text = `${header}P1,2027,1,"48201,400\nP2,2027,2,48113",410\n`;
   await expect(read(text)).rejects.toThrow('makes the next rows part of that cell');
 });
+
+const months = '1,2,4,6,9,12,15,18,24,30,36';
+
+test.each([0, 2, 4])(
+  'a note in column %i whose line is wider than the header is read with a warning',
+  async (at) => {
+    const row = ['P1', '2027', '1', '48201', '400'].with(at, `Visits until age 3, in months:\n${months}`);
+    expect(await read(header + toCsv(row))).toEqual({ rows: [row], warnings });
+  },
+);
+
+test.each([
+  ['the record is malformed', 'P1,2027,1,48201,"400\nP2,2027,2,48113,410,7,"Birch, Inc."\n'],
+  ['another line is a row', `P1,2027,1,"48201,400\n${months}\nP2,2027,2,48113",410\n`],
+  ['it is exactly as wide as the header', 'P1,2027,1,48201,"400\nP2,2027,2,48113,410"\n'],
+])('a wide line in a cell is still refused if %s', async (_, rows) => {
+  await expect(read(header + rows)).rejects.toThrow('makes the next rows part of that cell');
+});

@@ -64,7 +64,11 @@ export class QuoteCheck {
     for (const [at, cell] of cells.entries()) {
       if (!isSuspect(cell)) continue;
       const share = this.#measureRowInside(cell, texts, at);
-      if (share >= 1 && mayRefuse && !this.#listsCodes(cell)) return toRefusal(at);
+      if (share >= 1 && mayRefuse && !this.#listsCodes(cell)) {
+        // In a valid record, a line with more cells than the header is no proof of a lost row, but another line may be.
+        const evidence = isMalformed(cells) ? cell : this.#blankWideLines(cell);
+        if (this.#measureRowInside(evidence, texts, at) >= 1) return toRefusal(at);
+      }
       if (share > minShareOfRow || this.#hidesExactRows(cell, texts, at)) return toWarning(at);
       if (!this.#hasMovedCells(cell, cells.length)) continue;
       if (isMalformed(cells)) return toWarning(at);
@@ -82,6 +86,14 @@ export class QuoteCheck {
     const lines = cell.split(lineBreak).map((line) => this.#split(line.replace(/^[a-z ]+: */i, '')));
     const laterLists = lines.slice(1).filter(({ length }) => length > 1);
     return laterLists.length === 0 ? areCodes(lines.flat()) : laterLists.every(areCodes);
+  }
+
+  /** Empties the lines below a cell's first one that have more cells than the header. */
+  #blankWideLines(cell: string): string {
+    return cell
+      .split(lineBreak)
+      .map((line, index) => (index > 0 && this.#split(line).length > this.#widthWithBlanks ? '' : line))
+      .join('\n');
   }
 
   #isQuotedRow(text: string): boolean {
