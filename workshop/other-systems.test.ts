@@ -64,10 +64,17 @@ test("the proxy depends on neither the host's cores nor Docker's limit of open f
   expect(find('rlimit_nofile')).toBeGreaterThan(find('connections'));
 });
 
-test('the workflow checks out the released commits, without which upgrade tests are skipped', () => {
-  const [checkout] = parse(read('.github/workflows/ci.yml')).jobs.test.steps;
-  expect(checkout.with['fetch-depth']).toBe(0);
+test('the workflow for changes has no schedule, for which GitHub would switch it off', () => {
+  expect(parse(read('.github/workflows/ci.yml')).on).not.toHaveProperty('schedule');
 });
+
+test.each(['ci.yml', 'weekly.yml'])(
+  '%s checks out the released commits, which upgrade tests need',
+  (file) => {
+    const [checkout] = parse(read(`.github/workflows/${file}`)).jobs.test.steps;
+    expect(checkout.with['fetch-depth']).toBe(0);
+  },
+);
 
 test('the workflow publishes only after every other job on Linux', () => {
   const { publish, quote: _onOtherSystems, ...others } = parse(read('.github/workflows/ci.yml')).jobs;

@@ -40,6 +40,8 @@ export interface Suite {
   readonly programs?: readonly string[];
   /** Further tools that are not in package.json; installed before it runs, outside of its budget. */
   readonly tools?: readonly Tool[];
+  /** Tools that only its `*.ci.test.ts` files need. */
+  readonly ciTools?: readonly Tool[];
   /** Tools that only its long files need. */
   readonly longTools?: readonly Tool[];
   /** Whether a tool comes from conda-forge. Without micromamba, the suite is skipped unless it is named. */
@@ -47,7 +49,10 @@ export interface Suite {
 }
 
 type More = Partial<
-  Pick<Suite, 'lane' | 'long' | 'isRepeated' | 'programs' | 'tools' | 'longTools' | 'needsMicromamba'>
+  Pick<
+    Suite,
+    'lane' | 'long' | 'isRepeated' | 'programs' | 'tools' | 'ciTools' | 'longTools' | 'needsMicromamba'
+  >
 >;
 
 const command = (name: string, budgetS: number, words: readonly string[], more: More = {}): Suite => {
@@ -69,7 +74,7 @@ export const suites: readonly Suite[] = [
   command('types', 30, ['npm', 'run', '--silent', 'types']),
   command('arrows', 30, ['npm', 'run', '--silent', 'arrows']),
   command('generated', 30, ['bun', 'workshop/check-generated.ts']),
-  tests('contract', 60, ['test/contract'], { tools: [oasdiff] }),
+  tests('contract', 60, ['test/contract'], { ciTools: [oasdiff] }),
   tests(
     'unit',
     300,

@@ -5,9 +5,6 @@ on:
   push:
     branches: [main]
   pull_request:
-  # Once a week, the job `test` runs the release check, with new random cases.
-  schedule:
-    - cron: '17 5 * * 1'
 
 permissions: {}
 
@@ -23,14 +20,13 @@ defaults:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ github.event_name == 'schedule' && 300 || 90 }}
+    timeout-minutes: 90
     permissions:
       contents: read
     # The tests install Debian's engines as root, and need Node.js 20. Without an init, ended engines would stay as zombies.
     container:
       image: node:20-bookworm
-      # The release check runs a Docker Engine of its own, and mounts file systems.
-      options: ${{ github.event_name == 'schedule' && '--init --privileged' || '--init' }}
+      options: --init
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
@@ -48,9 +44,6 @@ jobs:
       - name: Let root use the runner's checkout
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
-        if: github.event_name != 'schedule'
-      - run: ./dev test --all
-        if: github.event_name == 'schedule'
       - name: Print the logs
         if: failure()
         run: |

@@ -18,7 +18,7 @@ const rules = {
     // The catalog gains texts, and must keep each released one.
     'src/web/messages/generated/types': ['Texts'],
   },
-  // They restate the contract, which `released.test.ts` and `handlers.test.ts` compare.
+  // They restate the contract, which `released.ci.test.ts` and `handlers.test.ts` compare.
   current: ['types', 'handlers', 'problems', 'routes'].map((name) => `src/routes/generated/${name}`),
 };
 

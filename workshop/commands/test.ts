@@ -12,11 +12,11 @@ import { usualSeed } from '../../test/support/seed.ts';
 import { toDayVariables } from '../../test/support/usual-day.ts';
 import { usualPlace } from '../../test/support/usual-place.ts';
 import { reportFolder, screenshotFolder } from '../reports.ts';
-import { type Chosen, chooseSuites, hasLong } from '../suites/choose.ts';
+import { type Chosen, chooseSuites, hasLong, leaveOut } from '../suites/choose.ts';
 import { longSuitesInCi } from '../suites/ci.ts';
 import { divideByNeeds, listPrograms } from '../suites/needs.ts';
 import { listChosen, summarise } from '../suites/summary.ts';
-import { type Suite, suites } from '../suites.ts';
+import { suites } from '../suites.ts';
 import { hasMicromamba } from '../tools/conda.ts';
 import { type EngineSet, engineSets } from '../tools/newer-engines.ts';
 
@@ -54,6 +54,7 @@ export const test = defineCommand(
       all: {
         text: 'The release check: every suite and file, every case instead of a sample, and --newer-engines if micromamba is installed.',
       },
+      without: { value: 'SUITE', text: 'Leave out this suite.' },
       list: { text: 'Print the chosen suites and files, and run nothing.' },
       seed: { value: 'N', text: `Choose the random cases. Default: ${usualSeed}, or a new seed with --all.` },
       minutes: {
@@ -93,8 +94,8 @@ export const test = defineCommand(
     const scope = isAll ? 'all' : values.ci || values.browser ? 'ci' : 'default';
     const testInstance = openInstance('test', env);
     const external = new Set<Service>(elasticsearch === undefined ? [] : ['elasticsearch']);
-    const listNeeded = (suite: Suite) => listPrograms(suite, testInstance, external);
-    const wanted = chooseSuites(operands, scope, testInstance.root);
+    const listNeeded = (each: Chosen) => listPrograms(each, testInstance, external);
+    const wanted = leaveOut(chooseSuites(operands, scope, testInstance.root), values.without);
     const { possible: chosen, leftOut } = values.list
       ? { possible: wanted, leftOut: [] }
       : fitToMachine(wanted, listNeeded, scope === 'default' && operands.length === 0);
@@ -109,7 +110,7 @@ export const test = defineCommand(
     }
     const signal = onInterrupt();
     const caseSeed = chooseSeed(seed, isAll);
-    const programs = chosen.flatMap(({ suite }) => listNeeded(suite));
+    const programs = chosen.flatMap(listNeeded);
     openToEngines();
     await installPrograms(programs, console.log, signal);
     const hasBrowser = chosen.some(({ suite }) => suite.programs?.includes('chromium'));
@@ -167,12 +168,12 @@ export const test = defineCommand(
 /** Says which tests this machine cannot run. Unless they may be left out, that is an error. */
 function fitToMachine(
   wanted: readonly Chosen[],
-  listNeeded: (suite: Suite) => string[],
+  listNeeded: (chosen: Chosen) => string[],
   mayLeaveOut: boolean,
 ) {
   const divided = divideByNeeds(wanted, {
     isLinux: hasServers,
-    listLacking: (suite) => (canInstall() ? [] : listNeeded(suite).filter((name) => !isInstalled(name))),
+    listLacking: (each) => (canInstall() ? [] : listNeeded(each).filter((name) => !isInstalled(name))),
   });
   if (divided.leftOut.length === 0) return divided;
   const reasons = divided.leftOut.map(([{ suite }, reason]) => `  ${suite.name} ${reason}`).join('\n');

@@ -2,7 +2,8 @@ import { expect, test } from 'bun:test';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Glob } from 'bun';
-import { chooseSuites, type Scope } from './choose.ts';
+import { oasdiff } from '../tools/oasdiff.ts';
+import { chooseSuites, leaveOut, listTools, type Scope } from './choose.ts';
 import { repetitiveFiles } from './ci.ts';
 
 const root = join(import.meta.dir, '..', '..');
@@ -58,4 +59,15 @@ test('rejects an unknown name and lists all suites', () => {
   expect(() => listNames(['store', 'stor', 'test/none.test.ts'])).toThrow(
     /^stor, test\/none\.test\.ts is neither a suite nor a test file\. Suites: .*store/,
   );
+});
+
+test('CI builds oasdiff, which needs Go, and the default run does not', () => {
+  expect(chooseSuites([], 'ci', root).flatMap(listTools)).toContain(oasdiff);
+  expect(chooseSuites([], 'default', root).flatMap(listTools)).not.toContain(oasdiff);
+});
+
+test('--without leaves out one suite, and refuses an unknown name', () => {
+  const chosen = chooseSuites(['package', 'containers'], 'all', root);
+  expect(leaveOut(chosen, 'containers').map(({ suite }) => suite.name)).toEqual(['package']);
+  expect(() => leaveOut(chosen, 'container')).toThrow('--without must name a suite');
 });

@@ -1,6 +1,7 @@
 import { Glob } from 'bun';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type Suite, suites } from '../suites.ts';
+import type { Tool } from '../tools/tool.ts';
 import { longSuitesInCi, repetitiveFiles } from './ci.ts';
 
 /** A suite and the files to run. */
@@ -24,8 +25,12 @@ export interface Chosen {
  */
 export type Scope = 'default' | 'ci' | 'all';
 
+const suiteNames = suites.map(({ name }) => name);
+
+const isForCi = (file: string): boolean => file.endsWith('.ci.test.ts');
+
 const isInScope: Record<Scope, (file: string) => boolean> = {
-  default: (file) => !file.endsWith('.ci.test.ts'),
+  default: (file) => !isForCi(file),
   ci: (file) => !repetitiveFiles.includes(file),
   all: () => true,
 };
@@ -65,10 +70,17 @@ export function chooseSuites(operands: readonly string[], scope: Scope, root: st
   const known = new Set(chosen.flatMap(({ suite, files }) => [suite.name, ...files]));
   const unknown = wanted.filter((operand) => !known.has(operand));
   if (unknown.length > 0) {
-    const names = suites.map((suite) => suite.name).join(', ');
+    const names = suiteNames.join(', ');
     throw new ExplainedError(`${unknown.join(', ')} is neither a suite nor a test file. Suites: ${names}.`);
   }
   return chosen;
+}
+
+/** Removes the suite of `--without`. Throws an ExplainedError for an unknown name. */
+export function leaveOut(chosen: readonly Chosen[], name: string | undefined): Chosen[] {
+  if (name !== undefined && !suiteNames.includes(name))
+    throw new ExplainedError(`--without must name a suite, not ${name}. Suites: ${suiteNames.join(', ')}.`);
+  return chosen.filter(({ suite }) => suite.name !== name);
 }
 
 /** Tells the runs of a suite apart, as in `docs (long)` or `store on valkey-9`. */
@@ -82,6 +94,12 @@ const isLong = (file: string): boolean => file.endsWith('.long.test.ts');
 /** Whether the suite or one of its files is long. */
 export function hasLong({ suite, files }: Chosen): boolean {
   return suite.long === true || files.some(isLong);
+}
+
+/** Returns the tools that the chosen files need. */
+export function listTools(chosen: Chosen): Tool[] {
+  const { tools = [], ciTools = [], longTools = [] } = chosen.suite;
+  return [...tools, ...(chosen.files.some(isForCi) ? ciTools : []), ...(hasLong(chosen) ? longTools : [])];
 }
 
 /** A folder inside a suite's folder may be another suite's, as `workshop/model` is. */

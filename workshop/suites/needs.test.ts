@@ -9,7 +9,7 @@ const chosen = chooseSuites(['types', 'contract', 'unit', 'published', 'api'], '
 function divide(isLinux: boolean, lacking: readonly string[], external = new Set()) {
   const { possible, leftOut } = divideByNeeds(chosen, {
     isLinux,
-    listLacking: (suite) => listPrograms(suite, instance, external).filter((name) => lacking.includes(name)),
+    listLacking: (each) => listPrograms(each, instance, external).filter((name) => lacking.includes(name)),
   });
   return {
     names: possible.map(({ suite }) => suite.name),

@@ -2,28 +2,24 @@
 import type { Service } from '../../local/endpoints.ts';
 import { listEnginePrograms } from '../../local/install.ts';
 import type { Instance } from '../../local/instance.ts';
-import type { Suite } from '../suites.ts';
-import type { Chosen } from './choose.ts';
+import { type Chosen, listTools } from './choose.ts';
 
 /** Tests of the supervisor and of what it reads from /proc. */
 const linuxFiles = /^(local[/\\](proc|supervisor)[/\\]|workshop[/\\]suites[/\\]run-suite\.)/;
 
-export function listPrograms(
-  { needsEngines, programs = [], tools = [] }: Suite,
-  instance: Instance,
-  external: ReadonlySet<Service>,
-): string[] {
+export function listPrograms(chosen: Chosen, instance: Instance, external: ReadonlySet<Service>): string[] {
+  const { needsEngines, programs = [] } = chosen.suite;
   return [
     ...(needsEngines ? listEnginePrograms(instance, external) : []),
     ...programs,
-    ...tools.flatMap((tool) => tool.listPrograms?.(instance) ?? []),
+    ...listTools(chosen).flatMap((tool) => tool.listPrograms?.(instance) ?? []),
   ];
 }
 
 interface Machine {
   readonly isLinux: boolean;
   /** Returns the programs of a suite that the machine neither has nor can install. */
-  listLacking(suite: Suite): readonly string[];
+  listLacking(chosen: Chosen): readonly string[];
 }
 
 /** Divides the tests into those that can run on a machine, and the others, each with the reason. */
@@ -32,8 +28,8 @@ export function divideByNeeds(chosen: readonly Chosen[], { isLinux, listLacking 
   const leftOut: (readonly [Chosen, string])[] = [];
   for (const each of chosen) {
     const { suite, files } = each;
-    const needsLinux = suite.needsEngines || suite.tools?.some((tool) => tool.needsLinux);
-    const lacking = needsLinux && !isLinux ? ['Linux'] : listLacking(suite);
+    const needsLinux = suite.needsEngines || listTools(each).some((tool) => tool.needsLinux);
+    const lacking = needsLinux && !isLinux ? ['Linux'] : listLacking(each);
     if (lacking.length > 0) {
       leftOut.push([each, `needs ${lacking.join(', ')}`]);
       continue;

@@ -5,7 +5,7 @@ import { withOwnInstance } from '../own-instance.ts';
 import { reportFolder } from '../reports.ts';
 import type { Lane } from '../suites.ts';
 import { type EngineSet, newerEngines } from '../tools/newer-engines.ts';
-import { type Chosen, hasLong, toTitle } from './choose.ts';
+import { type Chosen, listTools, toTitle } from './choose.ts';
 import { describeFailures } from './failures.ts';
 import type { Choices } from './repeat.ts';
 import { runSuite, type SuiteResult, type SuiteSurroundings, suiteFailure } from './run-suite.ts';
@@ -138,10 +138,9 @@ async function runWithTools(
   instance: Instance,
 ): Promise<SuiteResult> {
   const { env, signal } = surroundings;
-  const { tools = [], longTools = [] } = chosen.suite;
   const found: Record<string, string> = {};
   try {
-    for (const tool of hasLong(chosen) ? [...tools, ...longTools] : tools) {
+    for (const tool of listTools(chosen)) {
       Object.assign(found, await tool.provide({ instance, signal, print: (text) => console.log(text) }));
     }
   } catch (error) {
