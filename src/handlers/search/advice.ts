@@ -3,14 +3,16 @@
  * their position never have, such as the `deductible` of a plan, which is in its `planCostShares`. So this walks the
  * request with the relations that are possible at each place. Required clauses, joins, and buckets narrow those.
  */
+
 import { tree } from '../../es/generated/tree.ts';
 import { findOwnAmount } from '../../es/own-amounts.ts';
 import { isWithin, splitPath, toPath } from '../../es/paths.ts';
-import { type Clause, type Part, splitBool } from './clause-parts.ts';
+import { type Part, splitBool } from './clause-parts.ts';
 import { type Advice, member, type Schemas } from './compilation.ts';
 import { listFields, listParents, toRelation, toRelationWithin } from './fields.ts';
 import { describeImpossibleValue, findContradiction } from './impossible-values.ts';
-import { findInnerRelation, findTarget, readField } from './path-aggregations.ts';
+import { type Clause, type LeafKind, readAggregation, readClause } from './kinds.ts';
+import { findInnerRelation, findTarget } from './path-aggregations.ts';
 import { findSelected, intersect, listHolders, listPossible, type Relations } from './possible-relations.ts';
 import { listNamedSource, readCriterion } from './result-options.ts';
 
@@ -103,18 +105,17 @@ function checkBool(bool: Schemas['BoolClause'], at: string, outer: Scope): Advic
   return [...advice, ...[...required, ...choices, ...conditions].flatMap((part) => checkClause(part, scope))];
 }
 
-function checkJoin({ nested, has_child, has_parent }: Clause, at: string, { start }: Scope): Advice[] {
-  const check = (
-    kind: string,
-    join: Pick<Schemas['NestedClause'], 'query' | 'inner_hits'>,
-    relation = start,
-  ) => [
+function checkJoin(clause: Clause, at: string, { start }: Scope): Advice[] {
+  const { kind, options } = readClause(clause);
+  const check = (join: Pick<Schemas['NestedClause'], 'query' | 'inner_hits'>, relation = start) => [
     ...checkClause({ clause: join.query, at: `${at}/${kind}/query` }, enter(relation)),
     ...checkSortAndSource(join.inner_hits ?? {}, `${at}/${kind}/inner_hits`, enter(relation)),
   ];
-  if (nested) return check('nested', nested, splitPath(nested.path).relation);
-  if (has_child) return check('has_child', has_child, toRelationWithin(has_child.type, start));
-  return has_parent ? check('has_parent', has_parent, toRelation(has_parent.parent_type)) : [];
+  if (kind === 'nested') return check(options, splitPath(options.path).relation);
+  if (kind === 'has_child') return check(options, toRelationWithin(options.type, start));
+  if (kind === 'has_parent') return check(options, toRelation(options.parent_type));
+  kind satisfies LeafKind | 'bool';
+  return [];
 }
 
 /** Checks the options of hits or inner hits. */
@@ -144,28 +145,29 @@ function checkSortAndSource(
 function checkAggregations(all: Schemas['SearchAggregations'], within: string, scope: Scope): Advice[] {
   return Object.entries(all).flatMap(([name, given]) => {
     const at = member(within, name);
-    const { filter, children, parent, terms, aggs = {} } = given;
-    const checkInner = (inner: Scope) => checkAggregations(aggs, member(at, 'aggs'), inner);
-    if (filter) {
-      const own = checkClause({ clause: filter, at: member(at, 'filter') }, scope);
-      return [...own, ...checkInner(narrow(scope, listPossible(filter, scope.start)))];
+    const { kind, options } = readAggregation(given);
+    const checkInner = (inner: Scope) => checkAggregations(given.aggs ?? {}, member(at, 'aggs'), inner);
+    if (kind === 'filter') {
+      const own = checkClause({ clause: options, at: member(at, 'filter') }, scope);
+      return [...own, ...checkInner(narrow(scope, listPossible(options, scope.start)))];
     }
     const moved = enter(findInnerRelation(given, scope.start) ?? scope.start);
-    if (findTarget(given, scope.start) !== undefined) return checkInner(moved);
-    if (children)
+    if (kind === 'nested' || kind === 'reverse_nested' || findTarget(given, scope.start))
+      return checkInner(moved);
+    if (kind === 'children')
       return [
         ...checkPlace(at, scope, listParents(moved.start), { child: moved.start }),
         ...checkInner(moved),
       ];
-    if (parent)
+    if (kind === 'parent')
       return [
-        ...checkPlace(at, scope, [toRelationWithin(parent.type, scope.start)], {}),
+        ...checkPlace(at, scope, [toRelationWithin(options.type, scope.start)], {}),
         ...checkInner(moved),
       ];
-    const field = readField(given) ?? '';
+    const { field } = options;
     const holders = listHolders(field, scope.start);
     // The bucket for missing values also has the objects that never have the field.
-    const inBuckets = terms?.missing === undefined ? narrow(scope, holders) : scope;
+    const inBuckets = given.terms?.missing === undefined ? narrow(scope, holders) : scope;
     return [...checkPlace(at, scope, holders, { field }), ...checkInner(inBuckets)];
   });
 }

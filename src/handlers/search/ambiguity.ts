@@ -3,10 +3,12 @@
  * below 20: that can ask for a cheap massage, or for any massage and anything cheap. Such a search is refused, because
  * either guess would be silently wrong for some.
  */
+
 import { findRoute, splitPath, toPath, withoutKeyword } from '../../es/paths.ts';
-import { type Clause, type Part, splitBool } from './clause-parts.ts';
+import { type Part, splitBool } from './clause-parts.ts';
 import type { Schemas } from './compilation.ts';
 import { listFields, toRelationWithin } from './fields.ts';
+import { type Clause, type LeafKind, readClause } from './kinds.ts';
 
 /** A condition on the items of a list. */
 interface Condition {
@@ -69,17 +71,18 @@ function listRequirements(bool: Schemas['BoolClause'], start: string): Condition
 }
 
 function listConditions(clause: Clause, start: string): Condition[] {
-  const { bool, nested, has_child, exists, range } = clause;
+  const { kind, options } = readClause(clause);
   const toConditions = (relation = start, path?: string) =>
     findRoute(start, relation)
       .down.filter(({ list }) => list)
-      .map(({ node }) => ({ list: node.relation, path, isRange: range !== undefined, isNegated: false }));
-  if (bool) return listRequirements(bool, start).flat();
-  if (nested) return toConditions(splitPath(nested.path).relation);
-  if (has_child) return toConditions(toRelationWithin(has_child.type, start));
+      .map(({ node }) => ({ list: node.relation, path, isRange: kind === 'range', isNegated: false }));
+  if (kind === 'bool') return listRequirements(options, start).flat();
+  if (kind === 'nested') return toConditions(splitPath(options.path).relation);
+  if (kind === 'has_child') return toConditions(toRelationWithin(options.type, start));
+  kind satisfies LeafKind | 'has_parent';
   return listFields(clause).flatMap((name) => {
     const { relation, field } = splitPath(name);
-    const isMetByEveryItem = exists !== undefined && field === 'objectId';
+    const isMetByEveryItem = kind === 'exists' && field === 'objectId';
     if (relation === undefined || isMetByEveryItem) return [];
     return toConditions(relation, toPath(relation, withoutKeyword(field)));
   });

@@ -1,67 +1,32 @@
-import { type Compilation, member, type Schemas, searchBounds } from './compilation.ts';
+import { type Compilation, member, searchBounds } from './compilation.ts';
+import { toDay } from './days.ts';
+import { listIntervals } from './intervals.ts';
+import { type GivenAggregation, readAggregation, type Yielding } from './kinds.ts';
 
-/** Minimum length of an interval, in days. */
-const minDays = { day: 1, week: 7, month: 28, quarter: 90, year: 365 } as const;
+// Earlier releases export these from this module.
+export { toDate, toDay, toIso } from './days.ts';
 
 /** Returns the maximum number of buckets; undefined for an aggregation without a list of buckets. */
-export function toBuckets(
-  compilation: Compilation,
-  given: Schemas['SearchAggregation'],
-  at: string,
-): number | undefined {
-  const { terms, range, histogram, date_histogram } = given;
-  if (terms !== undefined) return terms.size ?? 10;
-  if (range !== undefined) return range.ranges.length;
-  if (histogram !== undefined) {
-    const { interval, hard_bounds } = histogram;
-    if (interval < Math.max(Math.abs(hard_bounds.min), Math.abs(hard_bounds.max)) * Number.EPSILON * 4)
-      compilation.fault(member(at, 'interval'), 'is too small for bounds of this size');
-    return histogramBuckets(
-      compilation,
-      at,
-      'interval',
-      (hard_bounds.max - hard_bounds.min) / interval,
-      hard_bounds,
-    );
+export function toBuckets(compilation: Compilation, given: GivenAggregation, at: string): number | undefined {
+  const { kind, options } = readAggregation(given);
+  if (kind === 'terms') return options.size ?? 10;
+  if (kind === 'range') return options.ranges.length;
+  if (kind !== 'histogram' && kind !== 'date_histogram') {
+    kind satisfies Yielding<'metric' | 'sample' | 'bucket'>;
+    return undefined;
   }
-  if (date_histogram !== undefined) {
-    const { calendar_interval, hard_bounds } = date_histogram;
-    const [min, max] = [toDay(hard_bounds.min), toDay(hard_bounds.max)];
-    return histogramBuckets(compilation, at, 'calendar_interval', (max - min) / minDays[calendar_interval], {
-      min,
-      max,
-    });
-  }
-  return undefined;
-}
-
-function histogramBuckets(
-  compilation: Compilation,
-  at: string,
-  interval: string,
-  intervals: number,
-  { min, max }: { readonly min: number; readonly max: number },
-): number {
-  if (max < min) {
-    compilation.fault(member(member(at, 'hard_bounds'), 'max'), 'must not be less than min');
-    return 1;
-  }
-  const count = Math.floor(intervals) + 2;
+  const toNumber = (bound: number | string) => (typeof bound === 'number' ? bound : toDay(bound));
+  const [min, max] = [toNumber(options.hard_bounds.min), toNumber(options.hard_bounds.max)];
+  const interval = member(at, kind === 'histogram' ? 'interval' : 'calendar_interval');
+  if (kind === 'histogram' && options.interval < Math.max(Math.abs(min), Math.abs(max)) * Number.EPSILON * 4)
+    compilation.fault(interval, 'is too small for bounds of this size');
+  if (max < min) compilation.fault(`${at}/hard_bounds/max`, 'must not be less than min');
+  // A refused search may have any number of histograms, so its intervals are not worth listing.
+  const count = compilation.faults.length > 0 ? 1 : listIntervals(given).length;
   if (count <= searchBounds.histogramBuckets) return count;
   compilation.fault(
-    member(at, interval),
+    interval,
     `is too small: hard_bounds may contain at most ${searchBounds.histogramBuckets} intervals`,
   );
   return 1;
 }
-
-/** Converts a date of the contract to `yyyy-MM-dd`, the one spelling that all date fields of the index take. */
-export const toIso = (date: string): string => date.replace(/^(\d\d-\d\d)-(\d{4})$/, '$2-$1');
-
-/** Converts a date of the contract to days since 1970. */
-export function toDay(date: string): number {
-  return Date.parse(`${toIso(date)}T00:00:00Z`) / 86_400_000;
-}
-
-/** Converts days since 1970 to `yyyy-MM-dd`. */
-export const toDate = (day: number): string => new Date(day * 86_400_000).toISOString().slice(0, 10);

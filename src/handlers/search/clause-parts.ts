@@ -1,7 +1,7 @@
 /** Reads the clauses of a request as its writer wrote them. */
-import { member, type Schemas } from './compilation.ts';
 
-export type Clause = Schemas['SearchQuery'];
+import { member, type Schemas } from './compilation.ts';
+import { type Clause, findTraits, readClause } from './kinds.ts';
 
 /** A clause, and its JSON pointer. */
 export interface Part {
@@ -38,8 +38,9 @@ export function splitBool(bool: Schemas['BoolClause'], at: string) {
 }
 
 /** Lists the values that a `term`, a `terms`, or a `match` without fuzziness asks for; none for any other clause. */
-export function listValues({ term, terms, match }: Clause): unknown[] {
-  const [given = []] = Object.values(term ?? terms ?? match ?? {});
+export function listValues(clause: Clause): unknown[] {
+  if (!findTraits(clause)?.hasValues) return [];
+  const [given = []] = Object.values(readClause(clause).options);
   if (typeof given !== 'object' || Array.isArray(given)) return [given].flat();
   // The contract's schema: an object with options.
   const { value, query, fuzziness } = given as Readonly<Record<string, unknown>>;

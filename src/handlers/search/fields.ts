@@ -4,6 +4,7 @@ import { properties as indexed } from '../../es/generation.ts';
 import { findRoute, isWithin, splitPath } from '../../es/paths.ts';
 import { listRelationsOfType } from '../../es/plan-schema.ts';
 import type { TreeNode } from '../../plan/document/tree.ts';
+import { findTraits } from './kinds.ts';
 
 /** How the values of a field are compared. */
 export type FieldType = 'keyword' | 'text' | 'double' | 'integer' | 'long' | 'date' | 'boolean';
@@ -109,20 +110,12 @@ export const toRelation = (name: string): string => toRelationWithin(name);
 
 const measureDepth = (relation: string) => findRoute(tree.relation, relation).down.length;
 
-type KindByField = 'match' | 'match_phrase' | 'term' | 'terms' | 'range' | 'prefix' | 'wildcard' | 'fuzzy';
-
-/** This type fits a clause of a request as well as a compiled one. */
-interface ClauseWithFields extends Readonly<Partial<Record<KindByField, object | undefined>>> {
-  readonly exists?: { readonly field: string } | undefined;
-  readonly multi_match?: { readonly fields?: string | readonly string[] } | undefined;
-}
-
-/** Returns the fields of a clause, without those of its inner clauses. */
-export function listFields(clause: ClauseWithFields): string[] {
-  const { exists, multi_match, match, match_phrase, term, terms, range, prefix, wildcard, fuzzy } = clause;
-  if (exists !== undefined) return [exists.field];
-  if (multi_match !== undefined) return [multi_match.fields ?? []].flat();
-  return Object.keys(match ?? match_phrase ?? term ?? terms ?? range ?? prefix ?? wildcard ?? fuzzy ?? {});
+/** Returns the fields of a clause, either of a request or compiled, without those of its inner clauses. */
+export function listFields(clause: object): string[] {
+  const fieldsIn = findTraits(clause)?.fieldsIn;
+  if (fieldsIn === undefined) return [];
+  const [options] = Object.values(clause);
+  return fieldsIn === 'key' ? Object.keys(options) : [options[fieldsIn] ?? []].flat();
 }
 
 function mappedTypes(): [string, FieldType][] {

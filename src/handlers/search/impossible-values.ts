@@ -1,10 +1,12 @@
 /** Finds the clauses that ask for a value which no plan can have. The texts never repeat a value of the request. */
+
 import { findRoute, splitPath } from '../../es/paths.ts';
 import { findSchema, type Schema } from '../../es/plan-schema.ts';
-import { toIso } from './bucket-bounds.ts';
-import { type Clause, listValues, type Part } from './clause-parts.ts';
+import { listValues, type Part } from './clause-parts.ts';
 import type { Schemas } from './compilation.ts';
+import { toIso } from './days.ts';
 import { listFields, listRelationsWith, readType } from './fields.ts';
+import type { Clause } from './kinds.ts';
 
 type Bounds = Readonly<Partial<Record<'gt' | 'gte' | 'lt' | 'lte', number | string>>>;
 

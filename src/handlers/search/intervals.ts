@@ -2,8 +2,9 @@
  * The intervals of a histogram, which Elasticsearch counts as plain ranges. Its own histograms divide in binary, so that
  * 0.3 falls below 3 × 0.1, and they drop an interval in which a bound lies.
  */
-import { toDate, toDay } from './bucket-bounds.ts';
-import type { Schemas } from './compilation.ts';
+
+import { type Schemas, searchBounds } from './compilation.ts';
+import { toDate, toDay } from './days.ts';
 
 /** From `from` up to, but not including, `to`. Dates are milliseconds. */
 export interface Interval {
@@ -15,7 +16,7 @@ export interface Interval {
 const dayMs = 86_400_000;
 const monthsOf = { month: 1, quarter: 3, year: 12 } as const;
 
-/** Lists the intervals that overlap a histogram's bounds. `toBuckets` must have accepted it. */
+/** Lists the intervals that overlap a histogram's bounds, but at most one more than it may have. */
 export function listIntervals({ histogram, date_histogram }: Schemas['SearchAggregation']): Interval[] {
   if (histogram !== undefined) return listNumbers(histogram);
   return date_histogram === undefined ? [] : listDates(date_histogram);
@@ -46,7 +47,11 @@ function listDates({
 
 function listOverlapping(toStart: (index: number) => number, first: number, min: number, max: number) {
   const intervals: Interval[] = [];
-  for (let index = first; toStart(index) <= max; index++) {
+  for (
+    let index = first;
+    toStart(index) <= max && intervals.length <= searchBounds.histogramBuckets;
+    index++
+  ) {
     const [from, to] = [toStart(index), toStart(index + 1)];
     if (to > min) intervals.push({ key: from, from, to });
   }

@@ -1,6 +1,6 @@
 import type { Query } from '../../es/client.ts';
-import { toIso } from './bucket-bounds.ts';
 import { type Compilation, member, type Schemas } from './compilation.ts';
+import { toIso } from './days.ts';
 import { readType, toIndexed } from './fields.ts';
 import { toFuzzy, toFuzzyMatch, toWildcard } from './patterns.ts';
 

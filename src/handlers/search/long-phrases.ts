@@ -2,11 +2,12 @@
  * Lucene compares each word of a phrase with each place where a text has that word, and checks no timeout meanwhile. With
  * `slop`, a phrase of 300 repeated words took a second for a single note, and delayed other organizations' searches.
  */
+
 import { longTexts } from '../../es/cost/hit-size.ts';
 import { splitPath } from '../../es/paths.ts';
-import type { Clause } from './clause-parts.ts';
 import type { Compilation, Schemas } from './compilation.ts';
 import { listFields } from './fields.ts';
+import type { Clause } from './kinds.ts';
 
 /** Limits the phrases that are searched for in a benefit's notes and exclusions. Adds faults to `compilation`. */
 export function limitLongPhrases(compilation: Compilation, clause: Clause, at: string): void {

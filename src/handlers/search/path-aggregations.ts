@@ -4,10 +4,9 @@ import type { Aggregation } from '../../es/client.ts';
 import { tree } from '../../es/generated/tree.ts';
 import { findOwnAmount } from '../../es/own-amounts.ts';
 import { findRoute, splitPath, toPath } from '../../es/paths.ts';
-import type { Compilation, Schemas } from './compilation.ts';
+import type { Compilation } from './compilation.ts';
 import { listParents, toRelationWithin } from './fields.ts';
-
-type Given = Schemas['SearchAggregation'];
+import { type GivenAggregation as Given, readAggregation, type Yielding } from './kinds.ts';
 
 /** Where the path of an aggregation leads. */
 interface Target {
@@ -26,8 +25,8 @@ export interface AggregationPlace {
 }
 
 /** Returns the field of an aggregation as it is written, if its kind has one. */
-export function readField({ aggs: _, ...kinds }: Given): string | undefined {
-  const [options = {}] = Object.values(kinds);
+export function readField(given: Given): string | undefined {
+  const { options } = readAggregation(given);
   return 'field' in options ? options.field : undefined;
 }
 
@@ -44,10 +43,11 @@ export function findTarget(given: Given, from: string | undefined): Target | und
 
 /** Returns the relation to which an aggregation's inner ones have moved; undefined if they are still about the hits. */
 export function findInnerRelation(given: Given, from: string | undefined): string | undefined {
-  if (given.children) return toRelationWithin(given.children.type, from);
-  if (given.parent) return listParents(toRelationWithin(given.parent.type, from))[0];
-  const target = findTarget(given, from);
-  return target?.relation ?? from;
+  const { kind, options } = readAggregation(given);
+  if (kind === 'children') return toRelationWithin(options.type, from);
+  if (kind === 'parent') return listParents(toRelationWithin(options.type, from))[0];
+  kind satisfies Yielding<'metric' | 'sample' | 'buckets'> | 'filter' | 'nested' | 'reverse_nested';
+  return findTarget(given, from)?.relation ?? from;
 }
 
 /** Returns the steps to an aggregation's target, outermost first. Adds a fault if it is unclear what they should reach. */

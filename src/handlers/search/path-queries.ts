@@ -1,12 +1,13 @@
 /** Turns the paths in a query into joins. A clause on a path means that some object at that path matches it. */
+
 import type { Query } from '../../es/client.ts';
 import { mapBool } from '../../es/joins/read-clauses.ts';
 import { hasChild } from '../../es/lists/clauses.ts';
 import { findRoute, splitPath, toPath } from '../../es/paths.ts';
 import type { TreeChild } from '../../plan/document/tree.ts';
-import type { Clause } from './clause-parts.ts';
 import type { Compilation } from './compilation.ts';
 import { listFields } from './fields.ts';
+import { type Clause, findTraits } from './kinds.ts';
 
 /** Where a path is written. */
 interface PathPlace {
@@ -72,14 +73,15 @@ export function listStepsDown(
 /** Replaces the paths in a compiled leaf by the fields at their ends. A leaf may have become several alternatives. */
 function withoutPaths(query: Query): Query {
   const toField = (path: string) => splitPath(path).field;
-  const { bool, dis_max, multi_match, exists } = query;
+  const { bool, dis_max } = query;
   if (bool) return mapBool(bool, withoutPaths) ?? query;
   if (dis_max)
     return { dis_max: { ...dis_max, queries: dis_max.queries.map((each = {}) => withoutPaths(each)) } };
-  if (multi_match) return { multi_match: { ...multi_match, fields: listFields(query).map(toField) } };
-  if (exists) return { exists: { ...exists, field: toField(exists.field) } };
-  const [kind = '', byPath = {}] = Object.entries(query)[0] ?? [];
-  const byField = Object.entries(byPath).map(([path, options]) => [toField(path), options]);
+  const [kind = '', options = {}] = Object.entries(query)[0] ?? [];
+  const { fieldsIn } = findTraits(query) ?? {};
+  if (fieldsIn === 'fields') return { [kind]: { ...options, fields: options.fields.map(toField) } };
+  if (fieldsIn === 'field') return { [kind]: { ...options, field: toField(options.field) } };
+  const byField = Object.entries(options).map(([path, operand]) => [toField(path), operand]);
   return { [kind]: Object.fromEntries(byField) };
 }
 
@@ -88,12 +90,12 @@ export const chooseScoreMode = (query: Query): 'max' | 'none' => (hasScores(quer
 
 /** Whether a compiled query scores by words or by a boost. */
 function hasScores(query: Query = {}): boolean {
-  const { bool, has_child, has_parent, match, match_phrase, multi_match, dis_max } = query;
+  const { bool, has_child, has_parent, dis_max } = query;
   // The boost is an option either of the clause or of its field.
   const [options = {}] = Object.values(query);
   if ([options, ...Object.values(options)].some(({ boost = 1 }) => boost !== 1)) return true;
   if (bool) return [bool.must, bool.should].flat().some((clause) => hasScores(clause));
   if (has_child) return has_child.score_mode !== 'none';
   if (has_parent) return has_parent.score === true;
-  return (match ?? match_phrase ?? multi_match ?? dis_max) !== undefined;
+  return dis_max !== undefined || findTraits(query)?.countsWords === true;
 }

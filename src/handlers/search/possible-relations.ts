@@ -1,8 +1,9 @@
 /** Works out, from a request alone, the relations whose objects could match a clause. */
+
 import { tree } from '../../es/generated/tree.ts';
 import { splitPath, withoutKeyword } from '../../es/paths.ts';
 import { listRelationsOfType } from '../../es/plan-schema.ts';
-import { type Clause, listValues, splitBool } from './clause-parts.ts';
+import { listValues, splitBool } from './clause-parts.ts';
 import {
   allRelations,
   listChildren,
@@ -14,6 +15,7 @@ import {
   toRelation,
   toRelationWithin,
 } from './fields.ts';
+import { type Clause, type LeafKind, readClause } from './kinds.ts';
 
 export type Relations = readonly string[];
 
@@ -26,17 +28,18 @@ export const intersect = (some: Relations, others: Relations): Relations =>
  * @param start the relation at which paths start
  */
 export function listPossible(clause: Clause, start: string): Relations {
-  const { bool, nested, has_child, has_parent, parent_id } = clause;
-  if (nested) return [start];
-  if (has_child) return listParents(toRelationWithin(has_child.type, start));
-  if (has_parent) return listChildren(toRelation(has_parent.parent_type));
-  if (parent_id) return listNamedRelations(parent_id.type);
-  if (bool) {
-    const { required, choices, minChoices } = splitBool(bool, '');
+  const { kind, options } = readClause(clause);
+  if (kind === 'nested') return [start];
+  if (kind === 'has_child') return listParents(toRelationWithin(options.type, start));
+  if (kind === 'has_parent') return listChildren(toRelation(options.parent_type));
+  if (kind === 'parent_id') return listNamedRelations(options.type);
+  if (kind === 'bool') {
+    const { required, choices, minChoices } = splitBool(options, '');
     const chosen =
       minChoices > 0 ? choices.flatMap((part) => listPossible(part.clause, start)) : allRelations;
     return required.map((part) => listPossible(part.clause, start)).reduce(intersect, chosen);
   }
+  kind satisfies LeafKind;
   const fields = listFields(clause);
   if (fields.length === 0) return allRelations;
   return findSelected(clause) ?? fields.flatMap((field) => listHolders(field, start));

@@ -2,10 +2,17 @@ import { joinField } from '../../es/generated/mapping.ts';
 import type { RawHit, RawHits } from '../../es/search-documents.ts';
 import { Failure } from '../../lib/failure.ts';
 import { entityTag } from '../revision-names.ts';
-import { defaultPercents, findSingleValued, movedPart, toSentName, visiblePart } from './aggregations.ts';
+import {
+  defaultPercents,
+  type findSingleValued,
+  movedPart,
+  toSentName,
+  visiblePart,
+} from './aggregations.ts';
 import { type InnerHits, type Schemas, searchBounds } from './compilation.ts';
 import { parentFields, readType, toIndexed } from './fields.ts';
 import { nextStepMark } from './inner-hits.ts';
+import { type GivenAggregation as Given, readAggregation } from './kinds.ts';
 import { listSourceFields, toSortValues } from './result-options.ts';
 
 /** Options for the conversion of hits. */
@@ -98,7 +105,6 @@ function copyLists(lists: Readonly<Record<string, readonly string[]>>): Record<s
   return Object.fromEntries(Object.entries(lists).map(([name, list]) => [name, [...list]]));
 }
 
-type Given = Schemas['SearchAggregation'];
 type Result = Schemas['SearchAggregationResult'];
 type Bucket = Schemas['SearchBucket'];
 
@@ -138,33 +144,30 @@ function toAggregationResult(given: Given, raw: Raw): Result {
   const visible = raw[visiblePart] as Raw | undefined;
   const moved = visible?.[movedPart] as Raw | undefined;
   if (moved !== undefined) return toAggregationResult(given, moved);
-  if (given.stats !== undefined) return toStats(raw);
-  if (findSingleValued(given) !== undefined) {
-    const value = requireFinite(raw.value ?? null);
-    const isEstimate = given.cardinality !== undefined && Number(value) > searchBounds.countedValues;
-    return { value, ...(isEstimate && { isEstimate }) };
-  }
-  if (given.percentiles !== undefined) {
+  const { kind, options } = readAggregation(given);
+  if (kind === 'stats') return toStats(raw);
+  if (kind === 'percentiles') {
     // The documented shape with `keyed: false`.
     const { values } = raw as unknown as { values: { key: number; value: number | null }[] };
     // The value is computed: without rounding, 6720 may be 6720.000000000002.
     const round = (value: number | null) => value && Number(value.toPrecision(12));
     const found = new Map(values.map(({ key, value }) => [key, round(requireFinite(value))]));
-    const percents = (given.percentiles.percents ?? defaultPercents).toSorted((a, b) => a - b);
+    const percents = (options.percents ?? defaultPercents).toSorted((a, b) => a - b);
     return { percentiles: percents.map((percent) => ({ percent, value: found.get(percent) ?? null })) };
   }
-  if (given.children !== undefined || given.parent !== undefined) {
+  if (kind === 'children' || kind === 'parent')
     return { docCount: visible?.doc_count ?? 0, ...toInnerResults(given, visible ?? {}) };
-  }
-  if ((given.filter ?? given.nested ?? given.reverse_nested) !== undefined)
+  if (kind === 'filter' || kind === 'nested' || kind === 'reverse_nested')
     return { docCount: raw.doc_count ?? 0, ...toInnerResults(given, raw) };
-  const histogram = given.histogram ?? given.date_histogram;
-  if (histogram !== undefined) return { buckets: toIntervals(given, raw, histogram.min_doc_count ?? 0) };
+  if (kind === 'histogram' || kind === 'date_histogram')
+    return { buckets: toIntervals(given, raw, options.min_doc_count ?? 0) };
   const buckets = (raw.buckets ?? []).map((bucket) => toBucket(given, bucket));
-  return {
-    buckets,
-    ...(given.terms !== undefined && { otherDocCount: raw.sum_other_doc_count ?? 0 }),
-  };
+  if (kind === 'range') return { buckets };
+  if (kind === 'terms') return { buckets, otherDocCount: raw.sum_other_doc_count ?? 0 };
+  kind satisfies ReturnType<typeof findSingleValued>;
+  const value = requireFinite(raw.value ?? null);
+  const isEstimate = kind === 'cardinality' && Number(value) > searchBounds.countedValues;
+  return { value, ...(isEstimate && { isEstimate }) };
 }
 
 /** A histogram has empty buckets only between others. */
