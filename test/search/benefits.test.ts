@@ -148,6 +148,11 @@ test('benefits are hits only of searches that ask for them', async () => {
 
 test.each([
   ['does not ask for benefits says that it left them out', {}, { found: 0, omitted: 'benefit' }],
+  [
+    'no benefit can match leaves nothing out',
+    { query: { term: { planType: suffix } } },
+    { found: 0, omitted: null },
+  ],
   ['has allRelations finds benefits', { allRelations: true }, { found: 1, omitted: null }],
   [
     'asks for benefits leaves nothing out',

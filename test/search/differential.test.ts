@@ -42,6 +42,12 @@ interface Raw {
 /** Sends a request to Elasticsearch itself. */
 async function searchCopy({ sort = ['_score'], ...request }: SearchRequest) {
   const body = JSON.stringify({ ...request, sort: [...sort, 'objectId'] }, (_, value) => {
+    // Elasticsearch ignores a boost around some joins, but not a weight.
+    const [kind] = ['bool', 'has_child'].filter((each) => value?.[each]?.boost !== undefined);
+    if (kind !== undefined) {
+      const { boost: weight, ...options } = value[kind];
+      return { function_score: { query: { [kind]: options }, weight } };
+    }
     // All similar words match, with the same score.
     if (value?.fuzziness !== undefined)
       return { ...value, ['query' in value ? 'fuzzy_rewrite' : 'rewrite']: 'constant_score' };

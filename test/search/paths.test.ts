@@ -9,6 +9,7 @@ import { call } from '../support/planbase.ts';
 import { createPlans } from '../support/searchable.ts';
 import { openIndex, timeoutMs } from './open-index.ts';
 import { makeOrg } from './own-org.ts';
+import { addBoosts, score } from './plain-scores.ts';
 import { aggregate, listObjects, matches, sortObjects } from './plain-search.ts';
 import { orgs } from './random-joins.ts';
 import { makePathSearch, makePlan } from './random-paths.ts';
@@ -49,6 +50,25 @@ test("random searches by paths find what a calculation on the plans' JSON finds"
   expect(withHits).toBeGreaterThan(searches / 3);
 });
 
+test('random searches with boosts at every level have the scores that a calculation gives', async () => {
+  const roots = plans.map((each) => listObjects(each, 1)[0]);
+  const seen = new Set();
+  for (let count = 0; count < searches; count++) {
+    const { query, size, sort } = makePathSearch(random);
+    const body = { query: addBoosts(random, query), size, sort: ['_score', ...sort] };
+    const compilation = new Compilation({ org: random.pick(orgs), all: random.chance(0.3) });
+    const request = compileSearch(compilation, body, timeoutMs, true);
+    if (compilation.faults.length > 0) continue;
+    const found = await searchDocuments(random.pick([joining, rewriting]), request, undefined, signal);
+    for (const { _id, _score } of found.hits.hits) {
+      const root = roots.find(({ objectId }) => objectId === _id);
+      expect(_score, JSON.stringify(body.query)).toBe(score(root, body.query));
+      seen.add(_score);
+    }
+  }
+  expect(seen.size).toBeGreaterThan(20);
+});
+
 const { org, object, plan, headers } = await makeOrg();
 const toService = (name, at) => ({
   ...object(`link${at}`, 'planservice'),
@@ -58,7 +78,10 @@ const toService = (name, at) => ({
 const usual = { ...object('massage', 'benefit'), code: 'massage', name: 'Massage', covered: true, copay: 10 };
 const added = { notes: 'Needs a referral', exclusions: 'Hot stones', per: 'visit', freeVisits: 2 };
 const linkedPlanServices = ['Eye exam', 'Hearing exam', 'Crutches'].map(toService);
-await createPlans([plan('elm', { linkedPlanServices, benefits: [{ ...usual, ...added }] })], headers);
+await createPlans(
+  [plan('elm', { birthCost: 2 ** 31 - 1, linkedPlanServices, benefits: [{ ...usual, ...added }] })],
+  headers,
+);
 
 const send = (body) => call('POST', '/v1/search', { headers, body });
 const findFirst = async (body) => (await (await send(body)).json()).hits[0];
@@ -82,6 +105,30 @@ test.each([
   expect(await findFirst({ query: { nested: { ...exams, ...options } } })).toMatchObject({ score });
 });
 
+test('inner hits have scores, and ties among them are sorted by their own IDs', async () => {
+  const other = await makeOrg();
+  const links = ['z', 'a'].map((id, at) => ({
+    ...other.object(`link${at}`, 'planservice'),
+    linkedService: { ...other.object(id, 'service'), name: 'Hearing exam' },
+    planserviceCostShares: { ...other.object(`shares${at}`, 'membercostshare'), copay: 5, deductible: 0 },
+  }));
+  await createPlans([other.plan('ash', { linkedPlanServices: links })], other.headers);
+  const body = { query: { nested: { ...exams, inner_hits: {} } } };
+  const { hits } = await (await call('POST', '/v1/search', { headers: other.headers, body })).json();
+  expect(hits[0].innerHits[exams.path].hits).toMatchObject(
+    ['a', 'z'].map((id) => ({ objectId: `${other.org}:${id}`, score: 2 })),
+  );
+});
+
+test('a join that counts children has its boost', async () => {
+  const has_child = { type: 'planservice', query: { match_all: {} }, min_children: 2, boost: 5 };
+  expect(await findFirst({ query: { has_child } })).toMatchObject({ score: 5 });
+});
+
+test('an amount that equals the greatest integer is not taken for a missing value', async () => {
+  expect(await findFirst({ sort: ['birthCost', 'planYear'] })).toMatchObject({ sort: [2 ** 31 - 1, null] });
+});
+
 test("a parent's ID decides which cost share is meant by its type", async () => {
   const query = { parent_id: { type: 'membercostshare', id: `${org}:link2` } };
   expect(await findFirst({ query })).toMatchObject({ objectId: `${org}:shares2` });
@@ -89,11 +136,16 @@ test("a parent's ID decides which cost share is meant by its type", async () => 
 
 test('a hit has the new fields only if _source names them, and never the copied amounts', async () => {
   const query = { match: { notes: 'referral' } };
-  for (const _source of [undefined, true, { excludes: ['state'] }])
+  for (const _source of [undefined, true, { excludes: ['state'] }, { includes: [], excludes: ['state'] }])
     expect((await findFirst({ query, _source })).source).toEqual(usual);
   expect((await findFirst({ query, _source: Object.keys(added) })).source).toEqual(added);
   const sorted = await findFirst({ sort: ['planCostShares.copay'] });
-  expect(sorted.source).toEqual({ ...object('elm', 'plan'), planType: 'PPO', creationDate: '2026-01-01' });
+  expect(sorted.source).toEqual({
+    ...object('elm', 'plan'),
+    planType: 'PPO',
+    creationDate: '2026-01-01',
+    birthCost: 2 ** 31 - 1,
+  });
 });
 
 test('an exclusion is found by its path, but not by the search box', async () => {

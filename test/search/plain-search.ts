@@ -42,13 +42,13 @@ export function listObjects(object, revision, relation = 'plan', parent = undefi
 }
 
 /** Returns the relation at the end of a path, if the name is one, and the field there. */
-function readPath(name = '') {
+export function readPath(name = '') {
   const steps = name.split('.');
   const last = steps.findLastIndex((step) => Object.hasOwn(relationsByProperty, step));
   return { relation: relationsByProperty[steps[last]], field: steps.slice(last + 1).join('.') || 'objectId' };
 }
 
-const listInside = (object, relation) =>
+export const listInside = (object, relation) =>
   object.relation === relation ? [object] : object.children.flatMap((child) => listInside(child, relation));
 
 const parents = { linkedService: 'linkedPlanService', planserviceCostShare: 'linkedPlanService' };

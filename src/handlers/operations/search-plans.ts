@@ -80,7 +80,13 @@ function toAnswer(
   found: FoundDocuments,
   cursor?: string,
 ) {
-  const options = { sorts: request.sort?.length ?? 0, source: request._source, inner, hasOrgs: caller.all };
+  const options = {
+    sorts: request.sort?.length ?? 0,
+    sort: request.sort,
+    source: request._source,
+    inner,
+    hasOrgs: caller.all,
+  };
   const total = toTotal(found.hits);
   const aggs = request.cursor === undefined ? request.aggs : undefined;
   const body: Schemas['SearchResult'] = {

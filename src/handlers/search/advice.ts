@@ -22,14 +22,16 @@ interface Scope {
   readonly relations: Relations;
   /** The relation at which paths start. */
   readonly start: string;
+  /** The relations that match the query, but are no hits, because it does not ask for them. */
+  readonly omitted?: Relations;
 }
 
 const maxTexts = 3;
 
 /** @param hits the relations that can be hits, whatever the query is */
-export function listAdvice(request: Schemas['SearchRequest'], hits: Relations): Advice[] {
+export function listAdvice(request: Schemas['SearchRequest'], hits: Relations, omitted: Relations): Advice[] {
   const { query = { match_all: {} }, aggs = {} } = request;
-  const scope = { relations: hits, start: tree.relation };
+  const scope = { relations: hits, start: tree.relation, omitted };
   const found = narrow(scope, listPossible(query, scope.start));
   return [
     ...checkClause({ clause: query, at: '/query' }, scope),
@@ -57,10 +59,10 @@ function checkClause({ clause, at }: Part, scope: Scope): Advice[] {
   if (clause.bool) return checkBool(clause.bool, member(at, 'bool'), scope);
   const detail = describeImpossibleValue(clause);
   if (detail !== undefined) return [{ pointer: at, detail, isMisplaced: false }];
-  const [field] = findSelected(clause) === undefined ? listFields(clause) : [];
+  const fields = findSelected(clause) === undefined ? listFields(clause) : [];
   const child = clause.has_child && toRelationWithin(clause.has_child.type, scope.start);
   return [
-    ...checkPlace(at, scope, listPossible(clause, scope.start), { field, child }),
+    ...checkPlace(at, scope, listPossible(clause, scope.start), { fields, child }),
     ...checkBesidePath(clause, at, scope),
     ...checkJoin(clause, at, scope),
   ];
@@ -72,7 +74,9 @@ function checkBesidePath(clause: Clause, at: string, scope: Scope): Advice[] {
   if (fields.every((field) => splitPath(field).relation === undefined)) return [];
   return fields
     .flatMap((field, index) =>
-      checkPlace(`${at}/multi_match/fields/${index}`, scope, listHolders(field, scope.start), { field }),
+      checkPlace(`${at}/multi_match/fields/${index}`, scope, listHolders(field, scope.start), {
+        fields: [field],
+      }),
     )
     .map((advice) => ({ ...advice, isMisplaced: false }));
 }
@@ -126,7 +130,10 @@ function checkSortAndSource(
 ) {
   const advice = sort.flatMap((criterion, index) => {
     const [field] = readCriterion(criterion);
-    return checkPlace(`${at}/sort/${index}`, scope, listHolders(field, scope.start), { field, isSort: true });
+    return checkPlace(`${at}/sort/${index}`, scope, listHolders(field, scope.start), {
+      fields: [field],
+      isSort: true,
+    });
   });
   const shown = { _source: listNamedSource(_source), highlight: Object.keys(highlight?.fields ?? {}) };
   for (const [option, fields] of Object.entries(shown)) {
@@ -134,12 +141,22 @@ function checkSortAndSource(
       (field) => intersect(scope.relations, listHolders(field, scope.start)).length === 0,
     );
     if (absent === undefined) continue;
-    const paths = listInside(scope, listHolders(absent, scope.start)).map((relation) => toPath(relation));
-    const join = paths.length > 0 ? `nested with the path ${paths.join(' or ')}` : 'has_parent';
-    const detail = `names ${absent}, which is not in ${describe(scope.relations)}; add ${join} to their query, with inner_hits of its own`;
+    const remedy = findWayToShow(scope, listHolders(absent, scope.start));
+    const detail = `names ${absent}, which is not in ${describe(scope.relations)}; ${remedy}`;
     advice.push({ pointer: member(at, option), detail, isMisplaced: false });
   }
   return advice;
+}
+
+/** Says how to get the objects that have a field, which the hits lack. */
+function findWayToShow(scope: Scope, holders: Relations): string {
+  const omitted = intersect(holders, scope.omitted ?? []);
+  if (omitted.length > 0) return `to find ${describe(omitted)}, too, set allRelations`;
+  const paths = listInside(scope, holders).map((relation) => toPath(relation));
+  const isAbove = holders.some((holder) => scope.relations.some((relation) => isWithin(relation, holder)));
+  if (paths.length === 0 && !isAbove) return `leave it out, or search for ${describe(holders)}`;
+  const join = paths.length > 0 ? `nested with the path ${paths.join(' or ')}` : 'has_parent';
+  return `add ${join} to their query, with inner_hits of its own`;
 }
 
 function checkAggregations(all: Schemas['SearchAggregations'], within: string, scope: Scope): Advice[] {
@@ -168,13 +185,13 @@ function checkAggregations(all: Schemas['SearchAggregations'], within: string, s
     const holders = listHolders(field, scope.start);
     // The bucket for missing values also has the objects that never have the field.
     const inBuckets = given.terms?.missing === undefined ? narrow(scope, holders) : scope;
-    return [...checkPlace(at, scope, holders, { field }), ...checkInner(inBuckets)];
+    return [...checkPlace(at, scope, holders, { fields: [field] }), ...checkInner(inBuckets)];
   });
 }
 
-/** What a part of a search is after: a field, or the relation of the children that it joins. */
+/** What a part of a search is after: fields, or the relation of the children that it joins. */
 interface Wanted {
-  readonly field?: string | undefined;
+  readonly fields?: readonly string[];
   readonly child?: string | undefined;
   readonly isSort?: boolean;
 }
@@ -190,22 +207,33 @@ function checkPlace(pointer: string, scope: Scope, possible: Relations, wanted: 
 const listInside = (scope: Scope, relations: Relations) =>
   relations.filter((relation) => scope.relations.some((outer) => isWithin(relation, outer)));
 
-function findRemedy(scope: Scope, possible: Relations, { field, child, isSort }: Wanted): string {
+function findRemedy(scope: Scope, possible: Relations, { fields = [], child, isSort }: Wanted): string {
   const inside = listInside(scope, possible);
   const [first] = inside;
   if (first === undefined && scope.start === tree.relation)
     return "to find plans, write every field as its path in the plan's JSON, such as benefits.code. In a join, name the property, such as planserviceCostShares";
   if (first === undefined)
     return 'move it out of its join, or go up with has_parent in a query, or with reverse_nested or parent in an aggregation';
-  if (field !== undefined) {
-    const paths = inside.map((relation) => toPath(relation, field));
-    const usable = isSort ? paths.filter((path) => findOwnAmount(path) !== undefined) : paths;
-    return usable.length > 0
-      ? `write ${usable.join(' or ')}`
-      : `to sort those objects, search for the relation ${first}`;
-  }
+  const paths = fields.flatMap((field) =>
+    intersect(inside, listHolders(field, scope.start)).map((relation) => toPath(relation, field)),
+  );
+  if (isSort) return findWayToSort(paths);
+  if (paths.length > 0) return `write ${paths.join(' or ')}`;
   if (child !== undefined) return `use nested with the path ${toPath(child)}`;
   return `put it in nested with the path ${toPath(first)}, or to find those objects themselves, leave out paths and conditions on plans`;
+}
+
+/** A plan's own copay is another amount than a service's, so both are offered. */
+function findWayToSort(paths: readonly string[]): string {
+  const { own, others } = Object.groupBy(paths, (path) => (findOwnAmount(path) ? 'own' : 'others'));
+  const relations = others?.map((path) => splitPath(path).relation);
+  const ways = [
+    ...(own ? [`for the plan's own amount, write ${own.join(' or ')}`] : []),
+    ...(relations
+      ? [`to sort the objects that have it, search for the relation ${relations.join(' or ')} at /v1/search`]
+      : []),
+  ];
+  return ways.join('; ');
 }
 
 const describe = (relations: Relations) =>

@@ -8,6 +8,7 @@ import { checkHitOptions, compileFetch, compileHighlight, compileSortOf } from '
 interface JoinPlace {
   readonly at: string;
   readonly noInnerHits: string | undefined;
+  readonly outerHits?: number;
 }
 
 const defaultSize = 3;
@@ -15,12 +16,26 @@ const defaultSize = 3;
 /** Appended to the name of inner hits for each further step of their path. No name in a request can have it. */
 export const nextStepMark = '/';
 
+/**
+ * Multiplies a place's `outerHits` by the inner hits of the join there.
+ *
+ * @param isList whether the join can reach several objects from one
+ */
+export function enterJoin<Place extends JoinPlace>(
+  place: Place,
+  { inner_hits }: Pick<Schemas['NestedClause'], 'inner_hits'>,
+  isList: boolean,
+): Place {
+  const { size = defaultSize } = inner_hits ?? {};
+  return { ...place, outerHits: (place.outerHits ?? 1) * (isList ? size : Math.min(size, 1)) };
+}
+
 /** Converts the inner hits of a join to a relation. Adds faults to `compilation`. */
 export function compileInnerHits(
   compilation: Compilation,
   given: Schemas['SearchInnerHits'],
   relation: string,
-  { at, noInnerHits }: JoinPlace,
+  { at, noInnerHits, outerHits = 1 }: JoinPlace,
 ): QueryInnerHits {
   const place = member(at, 'inner_hits');
   if (noInnerHits !== undefined) compilation.fault(place, noInnerHits);
@@ -30,6 +45,8 @@ export function compileInnerHits(
     name,
     size,
     sorts: sort?.length ?? 0,
+    sort,
+    perHit: outerHits,
     source,
     maxBytes: measureHit(given),
   });

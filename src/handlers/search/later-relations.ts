@@ -61,9 +61,12 @@ export const listRequiredChildren = (query: Query): string[] =>
   query.has_child ? [query.has_child.type] : listParts(query).required.flatMap(listRequiredChildren);
 
 /** Returns the clauses that every hit must match, and those of which it must match some. */
-function listParts({ bool, dis_max }: Query): { readonly required: Query[]; readonly choices: Query[] } {
+function listParts({ bool, dis_max, constant_score }: Query): {
+  readonly required: Query[];
+  readonly choices: Query[];
+} {
   const { must = [], filter = [], should = dis_max?.queries ?? [], minimum_should_match } = bool ?? {};
-  const required = [must, filter].flat().filter((clause) => clause !== undefined);
+  const required = [must, filter, constant_score?.filter].flat().filter((clause) => clause !== undefined);
   const isOptional = required.length > 0 && !minimum_should_match;
   return { required, choices: isOptional ? [] : [should].flat().filter((clause) => clause !== undefined) };
 }

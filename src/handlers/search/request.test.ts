@@ -101,6 +101,31 @@ describe('a path', () => {
       '5000 buckets',
       { aggs: groupBy('state', groupBy('issuer', average(serviceCopay), 100), 20) },
     ],
+    [
+      '/size',
+      '1000',
+      {
+        size: 100,
+        query: anyOf(
+          ...['a', 'b', 'c', 'd'].map((name) => nested('benefits', cheap, { inner_hits: { name } })),
+        ),
+      },
+    ],
+    [
+      '/size',
+      '1000',
+      {
+        size: 100,
+        query: nested('linkedPlanServices', nested('linkedService', { match_all: {} }, { inner_hits: {} }), {
+          inner_hits: { size: 5 },
+        }),
+      },
+    ],
+    [
+      '/aggs/x/histogram/interval',
+      '1000 intervals',
+      { aggs: { x: { histogram: { field: deductible, interval: 1, hard_bounds: { min: 0, max: 1000 } } } } },
+    ],
     ['/size', '32 MB', { size: 100, query: nested('benefits', cheap, { inner_hits: { _source: 'notes' } }) }],
     ['/size', '32 MB', { size: 100, highlight: { fields: { notes: {}, exclusions: {} } } }],
   ])('is refused at %s with "%s" in %j', (pointer, words, request) => {
@@ -124,6 +149,28 @@ describe('advice', () => {
       { query: allOf(isPlan, child('service', { match_all: {} })) },
     ],
     ['/sort/0', deductible, { query: term('objectType', 'plan'), sort: ['deductible'] }],
+    ['/sort/0', 'relation planserviceCostShare or benefit', { query: isPlan, sort: ['copay'] }],
+    ['/_source', 'allRelations', { query: { match: { name: 'dental' } }, _source: ['notes'] }],
+    ['/_source', 'search for benefits', { query: below('deductible', 1), _source: ['notes'] }],
+    ['/_source', 'has_parent', { query: below('deductible', 1), _source: ['state'] }],
+    [
+      '/query/bool/filter/1',
+      'write benefits.notes or benefits.name or linkedPlanServices.linkedService.name',
+      { query: allOf(isPlan, { multi_match: { query: 'a', fields: ['notes', 'name'] } }) },
+    ],
+    ['/query/bool/must_not/0', 'only plans', { query: noneOf(term('state', 'TX')) }],
+    [
+      '/query/bool/should/0/bool/must_not/0',
+      'only plans',
+      { query: anyOf(noneOf(child('benefit', below('copay', 1)))) },
+    ],
+    [
+      '/aggs/x/filter/bool/must_not/0',
+      'only plans',
+      { aggs: { x: { filter: noneOf(term('state', 'TX')) } } },
+    ],
+    ['/aggs/x/terms/missing', 'only plans', { aggs: { x: { terms: { field: 'state', missing: 'none' } } } }],
+    ['/sort/1', 'only plans', { sort: ['_score', 'planName.keyword'] }],
     ['/sort/0', 'benefits', { sort: ['coinsurance'] }],
     ['/aggs/x/aggs/x', deductible, { aggs: groupBy('state', average('deductible')) }],
     ['/_source', 'inner_hits', { query: cheap, _source: ['planName', 'copay'] }],
@@ -172,6 +219,16 @@ describe('advice', () => {
     { query: noneOf(massage), aggs: average('benefits.copay') },
     { query: anyOf({ match: { planName: 'gold' } }, { match: { name: 'gold' } }) },
     { sort: ['deductible'] },
+    { query: allOf(isPlan, noneOf(term('state', 'TX'))), sort: ['state'] },
+    { query: noneOf(isPlan) },
+    { query: { ids: { values: ['a'] } }, sort: ['state'] },
+    { aggs: groupBy('issuer', { x: { terms: { field: 'state', missing: 'none' } } }) },
+    { aggs: { x: { histogram: { field: 'copay', interval: 1, hard_bounds: { min: 0, max: 999 } } } } },
+    {
+      size: 100,
+      query: anyOf(...['a', 'b', 'c'].map((name) => nested('benefits', cheap, { inner_hits: { name } }))),
+    },
+    { size: 100, query: nested('linkedService', { match_all: {} }, { inner_hits: { size: 9 } }) },
     { query: { fuzzy: { name: 'Acupuncture' } } },
     { query: allOf(isPlan, noneOf(term('relation', 'benefit'))) },
     { query: allOf(isPlan, { multi_match: { query: 'gold', fields: ['planName', 'name'] } }) },

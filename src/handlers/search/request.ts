@@ -4,8 +4,10 @@ import type { DocumentSearch } from '../../es/search-documents.ts';
 import { listAdvice } from './advice.ts';
 import { compileAggregations, outermost } from './aggregations.ts';
 import { listSelectedLists } from './ambiguity.ts';
+import { adviseOnChildren } from './children-advice.ts';
 import { type Compilation, type Schemas, searchBounds } from './compilation.ts';
 import { allRelations } from './fields.ts';
+import { nextStepMark } from './inner-hits.ts';
 import { intersect, listPossible } from './possible-relations.ts';
 import { compileQuery } from './queries.ts';
 import {
@@ -85,7 +87,15 @@ function needsOnlyPlanHits(
 
 /** Earlier releases answered a search with misplaced parts, so that only gets advice. With paths, it is refused. */
 function advise(compilation: Compilation, request: Schemas['SearchRequest']): void {
-  compilation.advice = listAdvice(request, compilation.hitRelations);
+  const { query = { match_all: {} } } = request;
+  const { hitRelations } = compilation;
+  // Objects that cannot match the query were not left out.
+  if (compilation.omitted.length > 0)
+    compilation.omitted = intersect(compilation.omitted, listPossible(query, tree.relation));
+  compilation.advice = [
+    ...listAdvice(request, hitRelations, compilation.omitted),
+    ...adviseOnChildren(request, hitRelations),
+  ];
   if (!compilation.findsPlans) return;
   for (const { pointer, detail, isMisplaced } of compilation.advice)
     if (isMisplaced) compilation.fault(pointer, detail);
@@ -94,15 +104,20 @@ function advise(compilation: Compilation, request: Schemas['SearchRequest']): vo
 /** Adds a fault if the hits and their inner hits could be too many, or too large, for one response. */
 function checkHits(compilation: Compilation, size: number, hitBytes: number): void {
   const { documents, megabytes } = searchBounds;
-  const inner = [...compilation.inner.values()];
-  const count = inner.reduce((product, each) => product * (each.size + 1), size);
-  const innerBytes = Math.max(0, ...inner.map(({ maxBytes }) => maxBytes));
+  let count = size;
+  let bytes = size * hitBytes;
+  for (const inner of compilation.inner.values()) {
+    const innerHits = size * (inner.perHit ?? inner.size);
+    // The steps of one path return one object together.
+    if (!inner.name.endsWith(nextStepMark)) count += innerHits;
+    bytes += innerHits * inner.maxBytes;
+  }
   if (count > documents) {
     compilation.fault(
       '/size',
       `is too large with inner_hits: hits and inner hits together are limited to ${documents}`,
     );
-  } else if (size * hitBytes + (count - size) * innerBytes > megabytes * 1e6) {
+  } else if (bytes > megabytes * 1e6) {
     compilation.fault(
       '/size',
       `is too large: the hits could exceed ${megabytes} MB. Request fewer, or use shorter highlight tags or fewer sort fields`,

@@ -78,16 +78,25 @@ export function checkHitOptions(
   }
 }
 
-/** Returns the first `count` sort values, with null for missing ones. */
+/**
+ * Returns the first `count` sort values, with null for missing ones.
+ *
+ * @param sort tells the types apart, because an amount may equal the number that stands for a missing integer
+ */
 export function toSortValues(
   values: readonly unknown[] | undefined,
   count: number,
+  sort: Schemas['SearchSort'] = [],
 ): (string | number | boolean | null)[] | undefined {
   if (count === 0 || values === undefined) return undefined;
   // Sort values are scalars.
-  return values
-    .slice(0, count)
-    .map((value) => (missingNumbers.has(value) ? null : (value as string | number | boolean | null)));
+  return (values as (string | number | boolean | null)[]).slice(0, count).map((value, index) => {
+    const criterion = sort[index];
+    if (criterion === undefined) return missingNumbers.has(value) ? null : value;
+    const [name] = readCriterion(criterion);
+    if (name === '_score' || typeof value !== 'number') return value;
+    return Math.abs(value) === missingValues[readType(name)] ? null : value;
+  });
 }
 
 /** Returns the field of one criterion of a sort, and its order if it has one. */
@@ -182,5 +191,9 @@ interface Selection {
 function toSelection(wanted: Exclude<Schemas['SearchSource'], false> | undefined): Selection {
   if (wanted === undefined || wanted === true) return {};
   if (typeof wanted === 'string') return { includes: [wanted] };
-  return Array.isArray(wanted) ? { includes: wanted } : (wanted as Selection);
+  if (Array.isArray(wanted)) return { includes: wanted };
+  // `Array.isArray` does not narrow a list that is read-only.
+  const { includes, excludes } = wanted as Selection;
+  // Libraries send an empty `includes` when they only exclude.
+  return includes?.length === 0 && excludes !== undefined ? { excludes } : { includes, excludes };
 }

@@ -13,12 +13,13 @@ import { type InnerHits, type Schemas, searchBounds } from './compilation.ts';
 import { parentFields, readType, toIndexed } from './fields.ts';
 import { nextStepMark } from './inner-hits.ts';
 import { type GivenAggregation as Given, readAggregation } from './kinds.ts';
-import { listSourceFields, toSortValues } from './result-options.ts';
+import { listSourceFields, readCriterion, toSortValues } from './result-options.ts';
 
 /** Options for the conversion of hits. */
 export interface HitOptions {
   /** Number of sort values to return. */
   readonly sorts: number;
+  readonly sort?: Schemas['SearchSort'] | undefined;
   readonly source: Schemas['SearchSource'] | undefined;
   /** Inner hits of the whole request, by name. */
   readonly inner: ReadonlyMap<string, InnerHits>;
@@ -27,11 +28,12 @@ export interface HitOptions {
 }
 
 /** Converts a hit to its form in the contract. */
-export function toHit(hit: RawHit, { sorts, source, inner, hasOrgs }: HitOptions): Schemas['SearchHit'] {
+export function toHit(hit: RawHit, options: HitOptions): Schemas['SearchHit'] {
+  const { source, inner, hasOrgs } = options;
   const readText = (field: string) => String(hit.fields?.[field]?.[0] ?? hit._source?.[field]);
   const { name: relation, parent } = readJoin(hit);
   const revision = Number(readText('revision'));
-  const sort = toSortValues(hit.sort, sorts);
+  const sort = toSortValues(hit.sort, options.sorts, options.sort);
   return {
     objectId: hit._id,
     relation: relation as Schemas['Relation'],
@@ -90,16 +92,24 @@ function toInnerHits(
       const options = inner.get(name);
       if (options === undefined) throw new Error('the index returned inner hits that were not requested');
       const total = toTotal(hits) ?? { value: hits.hits.length, relation: 'gte' };
-      const { sorts, source } = options;
-      const own = hits.hits.map((hit) => toHit(hit, { sorts, source, inner, hasOrgs }));
+      const own = hits.hits.map((hit) => toHit(withScore(hit, options), { ...options, inner, hasOrgs }));
       // The hits of a step on the way only carry those at the end of the path: see `compileNestedHits`.
-      return [
-        name,
-        { total, hits: own.flatMap((hit) => hit.innerHits?.[name + nextStepMark]?.hits ?? [hit]) },
-      ];
+      if (!inner.has(name + nextStepMark)) return [name, { total, hits: own }];
+      const carried = own.flatMap((hit) => hit.innerHits?.[name + nextStepMark]?.hits ?? []);
+      return [name, { total, hits: carried.sort(byScoreAndId) }];
     }),
   );
 }
+
+/** Unlike a hit, an inner hit that is sorted by its score has that only among its sort values. */
+export function withScore(hit: RawHit, { sort = ['_score'] }: Pick<InnerHits, 'sort'>): RawHit {
+  const score = hit.sort?.[sort.findIndex((criterion) => readCriterion(criterion)[0] === '_score')];
+  return typeof score === 'number' ? { ...hit, _score: score } : hit;
+}
+
+/** Elasticsearch compares IDs by their bytes. */
+const byScoreAndId = (a: Schemas['SearchHit'], b: Schemas['SearchHit']) =>
+  (b.score ?? 0) - (a.score ?? 0) || Buffer.compare(Buffer.from(a.objectId), Buffer.from(b.objectId));
 
 function copyLists(lists: Readonly<Record<string, readonly string[]>>): Record<string, string[]> {
   return Object.fromEntries(Object.entries(lists).map(([name, list]) => [name, [...list]]));
