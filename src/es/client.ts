@@ -105,9 +105,12 @@ export type IndexSettings = estypes.IndicesIndexSettings;
 export type SortClause = estypes.SortOptions;
 
 /**
- * Opens a client that tries the next node if one does not answer. It connects when it is first used. The time-out must
- * be much shorter than the time for which the index remembers deletes, so that no late request can restore a removed
- * document.
+ * Opens a client, which connects when it is first used. It tries the next node if a connection fails. A frozen node keeps
+ * its connections, and the other nodes wait for its shards, too. So some searches time out until the cluster drops that
+ * node, which takes about 30 seconds.
+ *
+ * The time-out must be much shorter than the time for which the index remembers deletes, so that no late request can
+ * restore a removed document.
  *
  * @param apiKey an encoded API key, for URLs without a user
  */

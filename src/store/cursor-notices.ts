@@ -1,12 +1,11 @@
 import type { Blocking, Store } from './connection.ts';
+import { keepSubscribed } from './keep-subscribed.ts';
 
 /*
  * A paged search holds a slot in the API process that served its first page, but any process may serve its last one.
  * That process publishes the slot's ID to all others. Nothing stores these notices: if one gets lost, the slot stays
  * taken until its cursor expires.
  */
-
-const pingEveryMs = 10_000;
 
 const toChannel = ({ names }: Pick<Store, 'names'>) => names.key('finished-cursors');
 
@@ -26,17 +25,12 @@ export function watchFinishedCursors(
   receiving: Blocking,
   listener: (slotId: string) => void,
 ): () => void {
-  receiving.on('ready', () => {
-    receiving.subscribe(toChannel(store)).catch((error: Error) => {
+  let hasWarned = false;
+  keepSubscribed(receiving, toChannel(store), (error) => {
+    if (error !== undefined && !hasWarned)
       store.logger.warn({ reason: error.message }, 'not subscribed to finished search cursors');
-    });
+    hasWarned = error !== undefined;
   });
   receiving.on('message', (_channel, slotId) => listener(slotId));
-  // A connection notices a dead server, and moves on to its successor, only while it waits for an answer.
-  const pings = setInterval(() => receiving.ping().catch(() => {}), pingEveryMs);
-  pings.unref();
-  return () => {
-    clearInterval(pings);
-    receiving.disconnect();
-  };
+  return () => receiving.disconnect();
 }

@@ -1,4 +1,5 @@
 import type { Blocking, Store } from '../connection.ts';
+import { keepSubscribed } from '../keep-subscribed.ts';
 
 /*
  * Where only the API reads the index, it need not be up to date between searches. So with `IDLE_REFRESH_MS`, search
@@ -51,12 +52,9 @@ export class Looks {
 
   /** @param receiving a connection only for this */
   constructor(store: Pick<Store, 'names'>, receiving: Blocking) {
-    receiving.on('ready', async () => {
+    keepSubscribed(receiving, toChannel(store), (error) => {
       // A user without the permission gets no notices.
-      this.#isSubscribed = await receiving.subscribe(toChannel(store)).then(
-        () => true,
-        () => false,
-      );
+      this.#isSubscribed = error === undefined;
     });
     receiving.on('close', () => {
       this.#isSubscribed = false;
