@@ -1,7 +1,7 @@
 import { describeDeclaration } from '../../insurance/plan-files/declarations.ts';
 import type { Step } from '../../insurance/plan-files/steps.ts';
 import { type ChangeLine, describeChanges, writeLine } from '../../insurance/rules/document/describe.ts';
-import type { Line } from '../../src/lib/json/lines.ts';
+import { explainRefusal, type FileLine, nameLine, toUnit } from '../../src/client/files/file-line.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { ExportedPlans } from './exported-plans.ts';
@@ -68,20 +68,25 @@ export async function* compareSteps(
 
 const outdated = 'kept, because the stored plan does not have the revision that the line names';
 
+const toInvalid = (message: string): Comparison => ({
+  kind: 'invalid',
+  text: message.charAt(0).toLowerCase() + message.slice(1),
+});
+
 /** Compares lines, which replace whole plans unless they name another revision. */
 export async function* compareLines(
-  lines: AsyncIterable<Line>,
+  lines: AsyncIterable<FileLine>,
   stored: ExportedPlans,
   checks: PlanChecks,
   onPlan?: (plan: Plan) => void,
 ): AsyncGenerator<Comparison> {
   const owners = new ObjectOwners();
   const deleted = new Set<string>();
-  const waiting: { objectId: string; objects: readonly string[]; number: number; result: Comparison }[] = [];
-  for await (const { number, bytes } of lines) {
-    const line = readPlanLine(bytes);
+  const waiting: { objectId: string; objects: readonly string[]; place: string; result: Comparison }[] = [];
+  for await (const written of lines) {
+    const line = readPlanLine(written.bytes);
     if ('problem' in line) {
-      yield { kind: 'invalid', text: `line ${number}: ${line.problem}` };
+      yield toInvalid(explainRefusal(written, line.problem));
       continue;
     }
     const { objectId, objects, revision, plan } = line;
@@ -95,19 +100,19 @@ export async function* compareLines(
     }
     if (plan !== undefined) {
       onPlan?.(plan);
-      checks.add(plan, number);
+      checks.add(plan, written.number, toUnit(written));
     } else if (result.kind === 'deleted') {
       deleted.add(objectId);
       checks.delete(objectId);
     }
     if (owners.assign(objectId, objects) === undefined) yield result;
-    else waiting.push({ objectId, objects, number, result });
+    else waiting.push({ objectId, objects, place: nameLine(written), result });
   }
   // The import sends such lines again, too: other lines may have freed their objects.
   for (const { objectId } of waiting) owners.assign(objectId, []);
-  for (const { objectId, objects, number, result } of waiting) {
+  for (const { objectId, objects, place, result } of waiting) {
     const clash = owners.assign(objectId, objects);
-    yield clash === undefined ? result : { kind: 'invalid', text: `line ${number}: ${clash}` };
+    yield clash === undefined ? result : toInvalid(`${place}: ${clash}`);
   }
 }
 

@@ -1,4 +1,5 @@
 import { appendFileSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { explainRefusal, type FileLine } from '../../src/client/files/file-line.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
 import { listVariantIds } from '../../src/plan/id.ts';
 import type { FailedLine } from './exchange.ts';
@@ -17,6 +18,8 @@ export class Failures {
   reasons: string[] = [];
   bytes: number;
   readonly #isTable: boolean;
+  /** Where the file has the failed plans, by their numbers. `replace` needs that to word their reasons again. */
+  readonly #places = new Map<number, Omit<FileLine, 'end'>>();
 
   /**
    * @param bytes size of the part to keep when an import resumes; the rest will be written again
@@ -32,7 +35,9 @@ export class Failures {
   }
 
   /** @param number line number in the whole file */
-  add(number: number, { unsent, bytes = unsent }: ImportLine, answer: Answer): void {
+  add(number: number, { unsent, bytes = unsent, origin }: ImportLine, answer: Answer): void {
+    if (origin !== undefined && this.bytes <= maxReadBytes)
+      this.#places.set(number, { number, bytes, origin });
     this.#write(number, bytes === undefined ? undefined : new TextDecoder().decode(bytes), answer);
   }
 
@@ -41,7 +46,7 @@ export class Failures {
       this.reasons.push(
         this.#isTable && text !== undefined
           ? explainPlan(text, problem)
-          : `Line ${number}: ${explain(problem)}`,
+          : explainRefusal(this.#places.get(number) ?? { number, bytes: undefined }, explain(problem)),
       );
     const entry = Buffer.from(`${JSON.stringify({ line: number, status, problem, text })}\n`);
     appendFileSync(this.path, entry);

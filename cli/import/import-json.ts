@@ -4,6 +4,7 @@ import {
   findMarket,
   toWithdrawal,
 } from '../../insurance/plan-files/declarations.ts';
+import { explainRefusal, nameLine } from '../../src/client/files/file-line.ts';
 import { PlanFile } from '../../src/client/files/plan-file.ts';
 import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
@@ -87,15 +88,15 @@ export async function readWholeMarkets(
   const declarations = new Declarations('whole');
   const refuse = (reason: string) =>
     new ExplainedError(`Nothing was imported, because the file cannot be a whole market. ${reason}`);
-  for await (const { number, bytes } of file.lines()) {
+  for await (const written of file.lines()) {
     signal.throwIfAborted();
-    const line = readPlanLine(bytes);
-    if ('problem' in line) throw refuse(`Line ${number}: ${line.problem}`);
+    const line = readPlanLine(written.bytes);
+    if ('problem' in line) throw refuse(explainRefusal(written, line.problem));
     await onLine?.(line.objectId, line.plan);
     if (line.plan === undefined) continue;
     declarations.addPlan(line.plan);
     if (findMarket(line.plan) === undefined && countsTowardBenchmark(findKind(line.plan)))
-      throw refuse(`Line ${number}: The plan has no state or planYear.`);
+      throw refuse(`${nameLine(written)}: The plan has no state or planYear.`);
   }
   if (file.isCut) throw refuse('It is an incomplete export.');
   return [...declarations.list()];

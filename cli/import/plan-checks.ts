@@ -34,7 +34,7 @@ const usualLimits = {
 
 export class PlanChecks {
   readonly #list: FindingList;
-  readonly #doubts = new JsonDoubts('Line');
+  #doubts: JsonDoubts | undefined;
   readonly #limits: typeof usualLimits;
   /** By `toPlanKey`, the oldest first. */
   readonly #waiting = new Map<string, Waiting>();
@@ -56,9 +56,13 @@ export class PlanChecks {
    * Adds a valid plan, as it will be stored.
    *
    * @param line where a JSON file has it
+   * @param unit what `line` counts, which is the same in a whole file
    */
-  add(plan: Plan, line?: number): void {
-    if (line !== undefined) this.#doubts.add(plan, line);
+  add(plan: Plan, line?: number, unit: 'Line' | 'Plan' = 'Line'): void {
+    if (line !== undefined) {
+      this.#doubts ??= new JsonDoubts(unit);
+      this.#doubts.add(plan, line);
+    }
     const { variant, isDental } = findKind(plan);
     if (isDental) return;
     if (variant === undefined) {
@@ -87,7 +91,7 @@ export class PlanChecks {
   /** Notes that a plan will not be stored any longer. */
   delete(objectId: string): void {
     this.#deleted.add(objectId);
-    this.#doubts.delete(objectId);
+    this.#doubts?.delete(objectId);
   }
 
   /** Notes that the API has not taken a plan that was added. Its stored version then counts, if it still waits. */
@@ -129,7 +133,7 @@ export class PlanChecks {
       }
       this.#check(variants);
     }
-    for (const warning of this.#doubts.list()) sayDetail(toPrintable(warning));
+    for (const warning of this.#doubts?.list() ?? []) sayDetail(toPrintable(warning));
     for (const line of this.#list.end()) sayDetail(line);
     if (this.#uncompared > 0)
       sayDetail(

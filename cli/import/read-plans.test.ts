@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'bun:test';
 import { gzipSync } from 'node:zlib';
 import type { Chunks } from '../../src/client/files/decode.ts';
+import { explainRefusal } from '../../src/client/files/file-line.ts';
 import { PlanFile } from '../../src/client/files/plan-file.ts';
 import { planNumber } from '../../test/support/plans.ts';
 
@@ -91,4 +92,24 @@ test.each([
 
 test('a comma on a line of its own is no plan', async () => {
   expect(parse(await read(utf8(lines.join('\n ,\n'))))).toEqual(plans);
+});
+
+describe('a refusal names the line of the file', () => {
+  const list = '[\n  {\n    "a": "é"\n  },\n  {\n    "a": "é",\n  },\n  { "a": 1, "a": 2 }\n]\n';
+  const reasons = [
+    'Plan 1 (from line 2): Refused.',
+    'Plan 2 (from line 5): It is not valid JSON: at line 7, column 3, expected a property name in double quotes.',
+    'Plan 3 (from line 8): It is ambiguous: at line 8, character 11 of the plan, a property name appears twice in the same object.',
+  ];
+
+  test.each(['\n', '\r\n'])('in an indented list whose lines end with %j', async (end) => {
+    const found = await read(utf8(list.replaceAll('\n', end)), 7);
+    expect(found.map((line) => explainRefusal(line, 'Refused.'))).toEqual(reasons);
+  });
+
+  test('after an import has resumed', async () => {
+    const [{ end }] = await read(utf8(list));
+    const [second] = await Array.fromAsync(new PlanFile(inChunks(utf8(list), 7), end, 10_000).lines());
+    expect(explainRefusal({ ...second, number: 2 }, 'Refused.')).toBe(reasons[1]);
+  });
 });

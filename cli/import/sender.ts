@@ -1,7 +1,7 @@
+import type { FileLine } from '../../src/client/files/file-line.ts';
 import { readReason } from '../../src/lib/describe-problem.ts';
 import { toRevision } from '../../src/lib/entity-tag.ts';
 import { toReason } from '../../src/lib/error-reason.ts';
-import type { Line } from '../../src/lib/json/lines.ts';
 import type { components } from '../../src/routes/generated/types.ts';
 import { chooseLines, maxRequestLines, smallRequestBytes, usualRequestBytes } from './next-request.ts';
 
@@ -18,7 +18,7 @@ export interface Answer {
 }
 
 /** A line without bytes is not sent: it has its answer already, or is too long. */
-export interface ImportLine extends Line {
+export interface ImportLine extends FileLine {
   readonly answer?: Answer;
   /** What it would have been, if that answer is a refusal. */
   readonly unsent?: Uint8Array | undefined;
@@ -84,7 +84,7 @@ const tooLong: Answer = {
  */
 export class Sender {
   readonly #lines: AsyncIterator<ImportLine>;
-  readonly #onAnswer: (line: Line, answer: Answer) => void;
+  readonly #onAnswer: (line: FileLine, answer: Answer) => void;
   readonly #pending: ImportLine[] = [];
   /** Number of lines that were answered. */
   answered = 0;
@@ -101,7 +101,7 @@ export class Sender {
   #failure: { readonly error: unknown } | undefined;
 
   /** @param lines by ascending number */
-  constructor(lines: AsyncIterator<ImportLine>, onAnswer: (line: Line, answer: Answer) => void) {
+  constructor(lines: AsyncIterator<ImportLine>, onAnswer: (line: FileLine, answer: Answer) => void) {
     this.#lines = lines;
     this.#onAnswer = onAnswer;
   }

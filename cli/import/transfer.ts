@@ -1,10 +1,11 @@
 import { statSync } from 'node:fs';
 import type { Decision } from '../../insurance/plan-files/decision.ts';
 import { toChangeHeaders } from '../../src/client/change-sets/names.ts';
+import { type FileLine, toUnit } from '../../src/client/files/file-line.ts';
 import { PlanFile } from '../../src/client/files/plan-file.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { count } from '../../src/lib/count.ts';
-import { type Line, readLines } from '../../src/lib/json/lines.ts';
+import { readLines } from '../../src/lib/json/lines.ts';
 import { toPrintable } from '../../src/lib/printable.ts';
 import { program } from '../../src/lib/terminal/program.ts';
 import { userPath } from '../user-path.ts';
@@ -117,13 +118,13 @@ async function openTransfer(
     const [done, total] = table === undefined ? [plans.readBytes, size] : [position.offset, table.total()];
     bar.at({ done, total, text: search?.describe(timeLeft.describe(done, total)) ?? describe() });
   };
-  const onAnswer = (line: Line, answer: Answer): void => {
+  const onAnswer = (line: FileLine, answer: Answer): void => {
     const number = begin.lines + line.number;
     const outcome = answer.outcome ?? 'failed';
     if (outcome === 'failed') failures.add(number, line, answer);
     // The checks have the plans of tables already. Only the API has validated those of a JSON file.
     const change = table === undefined && outcome !== 'failed' ? readChange(line.bytes) : undefined;
-    if (change?.plan !== undefined) checks.add(change.plan, number);
+    if (change?.plan !== undefined) checks.add(change.plan, number, toUnit(line));
     else if (change !== undefined) checks.delete(change.objectId);
     else if (table !== undefined && outcome === 'failed') checks.refuse(answer.objectId ?? '');
     if (!hasWarned && outcome === 'replaced' && change !== undefined && change.revision === undefined) {

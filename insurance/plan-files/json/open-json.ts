@@ -1,10 +1,9 @@
 /** Reads plans in JSON as the items of an import, so that they are decided and reviewed like those of a table. */
 
 import { type NamedFile, nameOf } from '../../../src/client/files/decode.ts';
+import { type FileLine, parseInPlace } from '../../../src/client/files/file-line.ts';
 import { NotJsonError, PlanFile, unclosedArray } from '../../../src/client/files/plan-file.ts';
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
-import type { Line } from '../../../src/lib/json/lines.ts';
-import { type JsonMessages, parseJson } from '../../../src/lib/json/parse.ts';
 import { isObject, type Json } from '../../../src/lib/json/value.ts';
 import { toShownId } from '../../../src/plan/id.ts';
 import type { Plan } from '../../../src/plan/types.ts';
@@ -18,12 +17,6 @@ export type FindFault = (value: Json) => Promise<string | undefined>;
 
 /** More than the API takes, because the text may be indented. */
 const maxPlanBytes = 8 * 1_048_576;
-
-const messages: JsonMessages = {
-  notUtf8: 'It is not text in UTF-8. Save the file in that encoding.',
-  invalid: (fault) => `It is not valid JSON${fault === undefined ? '' : `: ${fault.problem}`}.`,
-  ambiguous: ({ problem }) => `It is ambiguous: ${problem}.`,
-};
 
 export function openJson(file: NamedFile, findFault: FindFault): PlanFiles {
   const name = nameOf(file);
@@ -59,7 +52,7 @@ export function openJson(file: NamedFile, findFault: FindFault): PlanFiles {
   };
 }
 
-async function* readLines(plans: PlanFile, name: string): AsyncGenerator<Line> {
+async function* readLines(plans: PlanFile, name: string): AsyncGenerator<FileLine> {
   try {
     yield* plans.lines();
   } catch (cause) {
@@ -70,9 +63,9 @@ async function* readLines(plans: PlanFile, name: string): AsyncGenerator<Line> {
 }
 
 /** Reads a plan, or one with its revision as exports have it. Returns a message if it is neither. */
-async function readPlan({ bytes }: Line, findFault: FindFault) {
-  if (bytes === undefined) return 'It is too large.';
-  const parsed = parseJson(bytes, messages);
+async function readPlan(line: FileLine, findFault: FindFault) {
+  if (line.bytes === undefined) return 'It is too large.';
+  const parsed = parseInPlace(line.bytes, line);
   if ('detail' in parsed) return parsed.detail;
   // It comes from `JSON.parse`.
   const value = parsed.value as Json;

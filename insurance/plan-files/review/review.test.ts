@@ -228,7 +228,7 @@ describe('JSON', () => {
     );
     expect(writes).toHaveLength(1);
     expect(gaps).toEqual([
-      'Plan 2 of plans.txt was skipped. It is not valid JSON: expected a value.',
+      'Plan 2 of plans.txt was skipped. It is not valid JSON: at line 2, column 6, expected a value.',
       'Plan 3 of plans.txt was skipped. It has no objectId.',
       `Plan 4 of plans.txt was skipped. The file already has a:${toId('01', 2)}:2026.`,
       'plans.txt is an incomplete export. Export it again.',

@@ -1,11 +1,13 @@
 import { ExplainedError } from '../../lib/explained-error.ts';
-import { type Line, readLines } from '../../lib/json/lines.ts';
+import { readLines } from '../../lib/json/lines.ts';
 import { type Chunks, peek, toStream, toUtf8 } from './decode.ts';
+import type { FileLine } from './file-line.ts';
 import { explainWrapper, findJsonLine, planMark } from './misplaced-json.ts';
 import { splitJson } from './split-json.ts';
 
 /** How much of a file may show how its plans are written. */
 const maxBeginning = 1_048_576;
+const lineFeed = 0x0a;
 const comma = 0x2c;
 const space = 0x20;
 const closeBracket = 0x5d;
@@ -20,6 +22,7 @@ export class PlanFile {
   readonly #maxBytes: number;
   /** How much of the file has been read. */
   readBytes = 0;
+  #skippedLines = 0;
   #lastMark: { readonly complete?: boolean } | undefined;
   /** Whether the file begins an array, and does not end it. Known when all lines were read. */
   isUnclosed?: boolean;
@@ -50,7 +53,7 @@ export class PlanFile {
    *
    * @throws {ExplainedError} if the file does not begin like JSON, or has its plans inside another object
    */
-  async *lines(): AsyncGenerator<Line, void, undefined> {
+  async *lines(): AsyncGenerator<FileLine, void, undefined> {
     const { beginning, whole } = await peek(
       toUtf8(this.#count()),
       (bytes) => bytes.length >= maxBeginning || showsForm(toText(bytes)),
@@ -61,8 +64,8 @@ export class PlanFile {
     const wrapper = explainWrapper(form === 'lines' ? firstLine : text);
     if (wrapper !== undefined) throw new ExplainedError(wrapper);
     const isArray = text.trimStart().startsWith('[');
-    const rest = skip(isArray ? this.#watchArray(whole) : whole, this.#offset);
-    const lines =
+    const rest = this.#skipToOffset(isArray ? this.#watchArray(whole) : whole);
+    const lines: AsyncIterable<FileLine> =
       form === 'lines'
         ? readLines(toStream(rest).getReader(), this.#maxBytes)
         : splitJson(rest, this.#maxBytes);
@@ -70,7 +73,20 @@ export class PlanFile {
       const bytes = line.bytes?.at(-1) === comma ? line.bytes.subarray(0, -1) : line.bytes;
       // A comma on a line of its own leaves a blank line, which the API would not answer.
       if (bytes?.every(isBlank)) continue;
-      if (!this.#isMark(bytes)) yield { ...line, bytes };
+      if (this.#isMark(bytes)) continue;
+      const origin = line.origin && { ...line.origin, firstLine: this.#skippedLines + line.origin.firstLine };
+      yield { ...line, bytes, ...(origin && { origin }) };
+    }
+  }
+
+  async *#skipToOffset(source: Chunks): Chunks {
+    let left = this.#offset;
+    for await (const chunk of source) {
+      const skipped = chunk.subarray(0, left);
+      for (let at = skipped.indexOf(lineFeed); at !== -1; at = skipped.indexOf(lineFeed, at + 1))
+        this.#skippedLines += 1;
+      if (left < chunk.length) yield chunk.subarray(left);
+      left -= skipped.length;
     }
   }
 
@@ -159,13 +175,5 @@ function isJson(text: string): boolean {
     return true;
   } catch {
     return false;
-  }
-}
-
-async function* skip(source: Chunks, count: number): Chunks {
-  let left = count;
-  for await (const chunk of source) {
-    if (left < chunk.length) yield chunk.subarray(left);
-    left = Math.max(left - chunk.length, 0);
   }
 }

@@ -1,5 +1,5 @@
-import type { Line } from '../../lib/json/lines.ts';
 import type { Chunks } from './decode.ts';
+import type { FileLine } from './file-line.ts';
 
 const quote = 0x22;
 const backslash = 0x5c;
@@ -16,11 +16,17 @@ const between: ReadonlySet<number> = new Set(new TextEncoder().encode(' \t\r\n,[
  * Yields the objects of a JSON text of any length, whether they are in a list or follow each other, each on one line.
  * Checks no syntax: the API does. A string cannot contain a line break, so a damaged object ends there at the latest.
  */
-export async function* splitJson(source: Chunks, maxBytes: number): AsyncGenerator<Line, void, undefined> {
+export async function* splitJson(
+  source: Chunks,
+  maxBytes: number,
+): AsyncGenerator<FileLine, void, undefined> {
   let parts: Uint8Array[] = [];
   let length = 0;
   let number = 0;
   let passed = 0;
+  let line = 1;
+  let firstLine = 1;
+  let lineBreaks: number[] = [];
   let depth = 0;
   let isInside = false;
   let isInString = false;
@@ -30,13 +36,15 @@ export async function* splitJson(source: Chunks, maxBytes: number): AsyncGenerat
     if (length <= maxBytes) parts.push(part);
     else parts = [];
   };
-  const end = (at: number): Line => {
+  const end = (at: number): FileLine => {
     number += 1;
     const bytes = length <= maxBytes ? join(parts, length) : undefined;
+    const origin = { firstLine, lineBreaks };
     parts = [];
+    lineBreaks = [];
     length = depth = 0;
     isInside = isInString = isEscaped = false;
-    return { number, bytes, end: passed + at };
+    return { number, bytes, end: passed + at, origin };
   };
   for await (const chunk of source) {
     // A copy, in which line breaks become spaces.
@@ -44,16 +52,21 @@ export async function* splitJson(source: Chunks, maxBytes: number): AsyncGenerat
     let from = 0;
     for (let at = 0; at < text.length; at += 1) {
       const byte = text[at] as number;
+      if (byte === lineFeed) line += 1;
       if (!isInside) {
         if (between.has(byte)) continue;
         isInside = true;
+        firstLine = line;
         from = at;
       }
       if (byte === lineFeed) {
         if (isInString || depth === 0) {
           add(text.subarray(from, at));
           yield end(at);
-        } else text[at] = space;
+        } else {
+          text[at] = space;
+          if (length <= maxBytes) lineBreaks.push(length + at - from);
+        }
       } else if (isEscaped) isEscaped = false;
       else if (byte === backslash) isEscaped = isInString;
       else if (byte === quote) isInString = !isInString;
