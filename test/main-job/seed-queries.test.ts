@@ -43,7 +43,8 @@ describe('./dev console', () => {
 
   test('--examples shows each of the eight queries with its hits', async () => {
     const command = [process.execPath, 'cli/main.ts', 'console', '--examples'];
-    const { code, output } = await readEnd(Bun.spawn(command, { stderr: 'pipe' }));
+    const { code, output, errors } = await readEnd(Bun.spawn(command, { stderr: 'pipe' }));
+    expect(errors.match(/Left out of the hits/g)).toHaveLength(1);
     expect(output.match(/^# .*|^\{.*|\d+ found/gm)).toEqual(
       seedQueries.flatMap(({ title, body, hits }, index) => [
         `# ${index + 1}. ${title}`,
