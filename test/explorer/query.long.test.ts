@@ -96,6 +96,7 @@ test('finds a benefit by its name alone', async () => {
     objectType: 'benefit',
     name: 'Acupuncture',
     covered: true,
+    notes: `${'Ask your doctor first. '.repeat(40)}The end.`,
   };
   const plan = { ...planNumber(unique()), benefits: [benefit] };
   stored.push(plan.objectId);
@@ -104,4 +105,11 @@ test('finds a benefit by its name alone', async () => {
   await run('{"query":{"match":{"name":"acupuncture"}}}');
   await heading('1 hit in 1 plan');
   await page.getByText(benefit.objectId).first().waitFor();
+});
+
+test('shows only the beginning of a long note, until it is opened', async () => {
+  await page.getByRole('button', { name: 'Tree' }).click();
+  expect(await page.locator('.hit').innerText()).not.toContain('The end.');
+  await page.getByRole('button', { name: 'More', exact: true }).click();
+  await page.locator('.hit').getByText('The end.').waitFor();
 });

@@ -49,7 +49,7 @@ function toItem(branch: Branch) {
             {listFields(branch).map(([name, value], at) => (
               <>
                 {at > 0 && ' · '}
-                {name} <span>{`${value}`}</span>
+                {name} <Value text={`${value}`} />
               </>
             ))}
           </small>
@@ -65,6 +65,23 @@ function toItem(branch: Branch) {
         </ul>
       )}
     </li>
+  );
+}
+
+/** A longer text, such as a benefit's notes, would push the hits below it out of view. */
+const maxShownLength = 80;
+
+function Value({ text }: { readonly text: string }) {
+  const [isOpen, setOpen] = useState(false);
+  const characters = [...text];
+  if (characters.length <= maxShownLength) return <span>{text}</span>;
+  return (
+    <span>
+      {isOpen ? text : `${characters.slice(0, maxShownLength).join('')}…`}{' '}
+      <button type="button" class="link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        {isOpen ? 'Less' : 'More'}
+      </button>
+    </span>
   );
 }
 
