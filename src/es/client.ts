@@ -11,6 +11,7 @@ import {
 import { Names } from '../names.ts';
 import { explainDenial } from './access-errors.ts';
 import { FetchConnection } from './fetch-connection.ts';
+import { IndexedFields } from './indexed-fields.ts';
 
 /** The option `context` of a request. */
 interface RequestContext {
@@ -71,16 +72,9 @@ export interface SearchBudget {
 /** A client for the cluster, with the names of one store. */
 export class Search extends Client {
   readonly names: Names;
-  /** Fields that have another type in the live generation; `watchLiveFields` updates them. */
-  changedFields: readonly string[] = [];
-  /** Whether searches are known to read a generation with the fields of `words.ts`; `watchLiveFields` updates it. */
-  hasWords = false;
-  /** Whether that generation is known to have the field of `plan-hits.ts`; `watchLiveFields` updates it. */
-  hasPlanHits = false;
-  /** Whether every plan in the live generation is known to have its tokens. The API asks a `TokenCheck`. */
-  hasTokens = (): boolean => false;
-  /** The epoch in which `requireNewFields` has found them in every plan. */
-  epochWithNewFields?: string | undefined;
+  readonly fields: IndexedFields;
+  /** Whether a search fails if `kinds.ts` lacks one of its clauses or aggregations. The API sets it in tests. */
+  checksKinds = false;
   /** Returns the hosts and ports of the nodes that have the live generation. The API asks `ShardHolders`. */
   listShardHosts?: () => readonly string[];
   /** Only the API has one. */
@@ -91,6 +85,21 @@ export class Search extends Client {
   constructor(names: Names, options: ClientOptions) {
     super(options);
     this.names = names;
+    this.fields = new IndexedFields(this, names.plans);
+  }
+
+  // Programs for 1.2.0 know two parts of `fields` by these names.
+  get changedFields(): readonly string[] {
+    return this.fields.changed;
+  }
+  set changedFields(names: readonly string[]) {
+    this.fields.changed = names;
+  }
+  get hasWords(): boolean {
+    return this.fields.mapped.has('words');
+  }
+  set hasWords(isMapped: boolean) {
+    this.fields.mapped[isMapped ? 'add' : 'delete']('words');
   }
 }
 

@@ -22,7 +22,7 @@ interface Field {
 type Fields = Readonly<Record<string, Field>>;
 
 /**
- * Keeps `search.changedFields`, `hasWords`, and `hasPlanHits` up to date, until `signal` is aborted. A generation's mapping
+ * Tells `search.fields` what the live mapping has, until `signal` is aborted. A generation's mapping
  * never changes, so this reads one only when another generation has become live, or while a rebuild may move the alias.
  *
  * @param readGenerations returns the live generation, and the one that a running rebuild fills
@@ -42,12 +42,11 @@ export async function watchLiveFields(
       if (live !== undefined && live === known) continue;
       const mappings = await readMappings(search);
       const found = mappings.flatMap((fields) => findChanged(fields));
-      if (found.length > 0 && `${found}` !== `${search.changedFields}`)
+      if (found.length > 0 && `${found}` !== `${search.fields.changed}`)
         logger.warn({ fields: found }, 'index has fields of other types');
-      search.changedFields = found;
+      search.fields.changed = found;
       const hasField = (name: string) => live !== undefined && mappings.every((fields) => name in fields);
-      search.hasWords = hasField('words');
-      search.hasPlanHits = hasField('planHit');
+      search.fields.mapped = new Set(Object.keys(properties).filter(hasField));
       known = live;
     } catch (error) {
       // Without the index, searches fail by themselves.

@@ -4,7 +4,7 @@ import type { Query, Search } from './client.ts';
 import type { Searcher } from './cost/send-search.ts';
 import { requireSameTypes } from './live-fields.ts';
 import { mapSearchErrors } from './search-errors.ts';
-import { sendWithWordForms } from './word-forms/send-with-forms.ts';
+import { sendWithFallbacks } from './send-with-fallbacks.ts';
 
 type SearchRequest = NonNullable<Parameters<Search['search']>[0]>;
 
@@ -48,7 +48,7 @@ export async function readHits<Source>(
 ): Promise<Hits<Source>> {
   if (request.index === search.names.plans) requireSameTypes(search, request);
   const answer = await mapSearchErrors(
-    sendWithWordForms<Source>(
+    sendWithFallbacks<Source>(
       search,
       {
         track_total_hits: false,

@@ -6,7 +6,6 @@ import { readSiteConfig } from '../config/site.ts';
 import { type Config, sharedSettings } from '../config.ts';
 import { openSearch } from '../es/client.ts';
 import { extendHistoryMapping } from '../es/history-index.ts';
-import { TokenCheck } from '../es/joins/token-check.ts';
 import { watchLiveFields } from '../es/live-fields.ts';
 import { findNodeRefusal } from '../es/node-refusal.ts';
 import { type Node, NodeWatch } from '../es/node-watch.ts';
@@ -88,8 +87,8 @@ export async function runApi(
   search.budget = new SearchTurns(store, config.searchBytes);
   search.shards = config.indexShards;
   const refills = new RefillGuard(store);
-  const tokenCheck = new TokenCheck(search, () => refills.settledEpoch);
-  search.hasTokens = () => tokenCheck.isComplete();
+  search.fields.readEpoch = () => refills.settledEpoch;
+  search.checksKinds = config.validateResponses === 'throw';
   const gate = new IdentityGate(new StoreIdentity(store, search), logger);
   const cache = new Cache(config.cacheBytes);
   store.cache = cache;

@@ -11,8 +11,10 @@ export const timeoutMs = 60_000;
 export async function openIndex(indexed, shards: number) {
   const names = new Names(`test-${crypto.randomUUID().slice(0, 8)}`);
   const open = () => openSearch(process.env['ELASTICSEARCH_URLS'].split(','), timeoutMs, names);
-  const [joining, rewriting] = [open(), Object.assign(open(), { hasTokens: () => true })];
-  const withPlanHits = Object.assign(open(), { hasPlanHits: true });
+  const [joining, rewriting, withPlanHits] = [open(), open(), open()];
+  rewriting.fields.has = () => true;
+  rewriting.checksKinds = true;
+  withPlanHits.fields.mapped.add('planHit');
   const index = names.plans;
   await ensureHidden(joining, { index, store: 'test', shards });
   afterAll(async () => {

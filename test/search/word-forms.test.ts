@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'bun:test';
 import { openSearch } from '../../src/es/client.ts';
 import { measureSearch } from '../../src/es/cost/search-cost.ts';
-import { sendWithWordForms } from '../../src/es/word-forms/send-with-forms.ts';
+import { sendWithFallbacks } from '../../src/es/send-with-fallbacks.ts';
 import { call, elasticsearch } from '../support/planbase.ts';
 import { createPlans } from '../support/searchable.ts';
 import { makeOrg } from './own-org.ts';
@@ -85,7 +85,7 @@ test('a search that fits its memory budget only as written is still answered', a
   const filter = [{ term: { _org: org } }, { match: { name: 'crutches' } }];
   const request = { index: client.names.plans, query: { bool: { filter } } };
   client.budget = { maxBytes: measureSearch(request, client.shards).neededBytes, take: async () => () => {} };
-  const { hits } = await sendWithWordForms(client, request, {
+  const { hits } = await sendWithFallbacks(client, request, {
     owner: org,
     signal: new AbortController().signal,
   });

@@ -1,3 +1,5 @@
+import type { estypes } from '@elastic/elasticsearch';
+
 type Sort = string | object | readonly (string | object)[];
 
 interface Tags {
@@ -54,10 +56,15 @@ export function measureSort(sort: Sort = []): number {
   return [sort].flat().length * sortValueBytes + names * nameBytes;
 }
 
-function listNameFields(sort: Sort): string[] {
-  const fields = [sort].flat().flatMap((each) => (typeof each === 'string' ? [each] : Object.keys(each)));
-  return fields.filter((field) => field.endsWith('.keyword'));
-}
+/** Returns the field and the options of each criterion. */
+export const listCriteria = (sort: Sort = []): [string, estypes.FieldSort][] =>
+  [sort].flat().flatMap((each) => Object.entries(typeof each === 'string' ? { [each]: {} } : each));
+
+/** A text in a nested document can be as long as a name. */
+const listNameFields = (sort: Sort): string[] =>
+  listCriteria(sort).flatMap(([field, { nested, unmapped_type = 'keyword' }]) =>
+    field.endsWith('.keyword') || (nested && unmapped_type === 'keyword') ? [field] : [],
+  );
 
 /**
  * Returns the maximum size of a hit's highlights. At worst, as in Chinese, each character gets its own pair of tags.

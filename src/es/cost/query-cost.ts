@@ -1,6 +1,10 @@
 import type { Query } from '../client.ts';
+import { applyTable, type ClauseKind, type ClauseTable, listInner } from '../kinds.ts';
 import { measureFuzzy, measureLiteral, measureRange, measureWildcard } from './automata.ts';
 import { countTerms } from './phrases.ts';
+
+// Earlier releases export it from this module.
+export { listInner };
 
 /** The memory of the buffers through which Lucene reads one term's documents and positions. */
 const termBytes = 12_000;
@@ -12,9 +16,10 @@ const clauseBytes = 300;
 const joinBytes = { plain: 30_000, scored: 600_000 };
 /**
  * Work that takes time rather than memory is counted as the size of a query that takes as long to compile. A `scan`
- * reads all of a field's terms, as a pattern that begins with a wildcard must.
+ * reads all of a field's terms, as a pattern that begins with a wildcard must. A step into nested documents, of which a
+ * plan may have thousands, counts as a join.
  */
-const workBytes = { term: 1_000, join: 30_000, scan: 50_000 };
+export const workBytes = { term: 1_000, join: 30_000, scan: 50_000 };
 
 /** The options of an innermost clause. */
 interface Leaf {
@@ -41,83 +46,94 @@ export class QueryCost {
    * @param depth how many clauses enclose it, each of which repeats its values in a profile
    */
   add(query: Query, copies = 1, depth = 1): void {
-    const build = (bytes: number) => {
-      this.held += copies * bytes;
-      this.built += copies * bytes;
-    };
-    const keep = (bytes: number) => {
-      this.kept += bytes;
-      build(bytes);
-    };
-    keep(clauseBytes);
-    const { has_child, has_parent, wildcard, fuzzy, prefix, term, terms, ids, multi_match } = query;
-    const join = has_child ?? has_parent;
-    if (join !== undefined) {
-      const isScored = has_parent?.score === true || (has_child?.score_mode ?? 'none') !== 'none';
-      const isCounted = (has_child?.min_children ?? has_child?.max_children) !== undefined;
-      this.held += copies * (isScored || isCounted ? joinBytes.scored : joinBytes.plain);
-      this.built += workBytes.join;
+    for (const cost of [{ compiled: clauseBytes }, ...(applyTable(costByKind, query, depth) ?? [])]) {
+      const { compiled = 0, scratch = 0, matches = 0, buffers = 0, work = 0, repeatedWork = 0 }: Cost = cost;
+      this.kept += compiled;
+      this.held += copies * (compiled + scratch + matches) + buffers;
+      this.built += copies * (compiled + scratch) + work;
+      this.rebuilt += repeatedWork;
     }
-    for (const inner of listInner(query)) this.add(inner, copies + (join?.inner_hits ? 1 : 0), depth + 1);
-
-    for (const [pattern, { case_insensitive = false }] of readLeaves(wildcard)) {
-      keep(measureWildcard(pattern, case_insensitive));
-      if (/^[*?]/.test(pattern)) this.rebuilt += workBytes.scan;
-    }
-    for (const [text, { case_insensitive = false }] of readLeaves(
-      prefix ?? term ?? query.match_bool_prefix,
-    )) {
-      keep(term === undefined || case_insensitive ? measureLiteral(text, case_insensitive) : 4 * text.length);
-      // To ignore case, Lucene builds an automaton and minimizes it. That takes several objects for each pair of a
-      // state and a character.
-      if (case_insensitive) build(200 * text.length * new Set(text).size);
-    }
-    // A range of tokens, unlike one of numbers, is compiled to an automaton.
-    const [lower, upper] = Object.values(query.range?.['joinTokens'] ?? {});
-    if (lower !== undefined) keep(measureRange(lower, upper));
-    if ((terms ?? ids) !== undefined) {
-      const bytes = Buffer.byteLength(JSON.stringify(terms ?? ids));
-      keep(bytes);
-      this.held += 3 * depth * bytes;
-    }
-    for (const [text, { fuzziness = 'AUTO' }] of readLeaves(fuzzy)) this.#addFuzzy(text, fuzziness);
-    const texts = multi_match
-      ? [multi_match.fields].flat().flatMap(() => readLeaves({ multi_match }))
-      : readLeaves(query.match ?? query.match_phrase);
-    for (const [text, { fuzziness = 0, slop = 0 }] of texts) {
-      const count = countTerms(text, slop > 0);
-      keep(count * clauseBytes);
-      this.held += count * termBytes;
-      this.built += count * workBytes.term;
-      this.#addFuzzy(text, fuzziness);
-    }
-  }
-
-  #addFuzzy(text: string, fuzziness: string | number): void {
-    const automatic = text.length < 6 ? 1 : 2;
-    const bytes = measureFuzzy(text, /^auto/i.test(`${fuzziness}`) ? automatic : Number(fuzziness));
-    this.held += bytes;
-    this.rebuilt += bytes;
+    const innerHits = (query.has_child ?? query.has_parent ?? query.nested)?.inner_hits;
+    for (const inner of listInner(query)) this.add(inner, copies + (innerHits ? 1 : 0), depth + 1);
   }
 }
 
-/** Returns the clauses directly within one. */
-export function listInner(query: Query): Query[] {
-  const { bool, boosting, dis_max, constant_score, function_score, has_child, has_parent, nested } = query;
-  if (function_score !== undefined && !Array.isArray(function_score)) {
-    const filters = function_score.functions?.map(({ filter }) => filter) ?? [];
-    return [function_score.query, ...filters].filter((clause) => clause !== undefined);
-  }
-  if (boosting !== undefined)
-    return [boosting.positive, boosting.negative].filter((clause) => clause !== undefined);
-  const inner = bool
-    ? [bool.must, bool.filter, bool.should, bool.must_not]
-    : [dis_max?.queries ?? constant_score?.filter ?? (has_child ?? has_parent ?? nested)?.query];
-  return inner.flat().filter((clause) => clause !== undefined);
+/** What a clause takes apart from those within it. `scratch` is needed to compile it, and `matches` by a join. */
+type Cost = Partial<Record<'compiled' | 'scratch' | 'matches' | 'buffers' | 'work' | 'repeatedWork', number>>;
+
+const nothing = () => [];
+
+/** Each function gets the options of a clause, and its depth. */
+const costByKind: ClauseTable<ClauseKind, number, Cost[]> = {
+  bool: nothing,
+  dis_max: nothing,
+  constant_score: nothing,
+  boosting: nothing,
+  function_score: nothing,
+  match_all: nothing,
+  match_none: nothing,
+  exists: nothing,
+  parent_id: nothing,
+  // Only lists have these, with short patterns that no client can change.
+  regexp: nothing,
+  has_child: ({ score_mode = 'none', min_children, max_children }) =>
+    ofJoin(score_mode !== 'none' || (min_children ?? max_children) !== undefined),
+  has_parent: ({ score = false }) => ofJoin(score),
+  nested: () => [{ buffers: termBytes, work: workBytes.join }],
+  term: (options) =>
+    readLeaves(options).map(([text, leaf]) =>
+      leaf.case_insensitive ? ofLiteral([text, leaf]) : { compiled: 4 * text.length },
+    ),
+  prefix: (options) => readLeaves(options).map(ofLiteral),
+  match_bool_prefix: (options) => readLeaves(options).map(ofLiteral),
+  terms: ofValues,
+  ids: ofValues,
+  range: ({ joinTokens = {} }) => {
+    // A range of tokens, unlike one of numbers, is compiled to an automaton.
+    const [lower, upper] = Object.values(joinTokens);
+    return lower === undefined ? [] : [{ compiled: measureRange(lower, upper) }];
+  },
+  wildcard: (options) =>
+    readLeaves(options).map(([pattern, { case_insensitive = false }]) => ({
+      compiled: measureWildcard(pattern, case_insensitive),
+      repeatedWork: /^[*?]/.test(pattern) ? workBytes.scan : 0,
+    })),
+  fuzzy: (options) => readLeaves(options).map(([text, { fuzziness = 'AUTO' }]) => ofFuzzy(text, fuzziness)),
+  match: (options) => readLeaves(options).flatMap(ofText),
+  match_phrase: (options) => readLeaves(options).flatMap(ofText),
+  multi_match: (options) => [options.fields].flat().flatMap(() => readLeaves({ options }).flatMap(ofText)),
+};
+
+function ofJoin(hasNumberPerParent: boolean): Cost[] {
+  return [{ matches: hasNumberPerParent ? joinBytes.scored : joinBytes.plain, work: workBytes.join }];
+}
+
+function ofLiteral([text, { case_insensitive = false }]: [string, Leaf]): Cost {
+  // To ignore case, Lucene builds an automaton and minimizes it. That takes several objects for each pair of a state
+  // and a character.
+  const scratch = case_insensitive ? 200 * text.length * new Set(text).size : 0;
+  return { compiled: measureLiteral(text, case_insensitive), scratch };
+}
+
+function ofValues(options: object, depth: number): Cost[] {
+  const bytes = Buffer.byteLength(JSON.stringify(options));
+  return [{ compiled: bytes, buffers: 3 * depth * bytes }];
+}
+
+function ofText([text, { fuzziness = 0, slop = 0 }]: [string, Leaf]): Cost[] {
+  const count = countTerms(text, slop > 0);
+  const terms = { compiled: count * clauseBytes, buffers: count * termBytes, work: count * workBytes.term };
+  return [terms, ofFuzzy(text, fuzziness)];
+}
+
+function ofFuzzy(text: string, fuzziness: string | number): Cost {
+  const automatic = text.length < 6 ? 1 : 2;
+  const bytes = measureFuzzy(text, /^auto/i.test(`${fuzziness}`) ? automatic : Number(fuzziness));
+  return { buffers: bytes, repeatedWork: bytes };
 }
 
 /** Returns the text and options of each field in a clause, from `{ field: text }` or `{ field: { value, … } }`. */
-function readLeaves(clause: object = {}): [text: string, options: Leaf][] {
+function readLeaves(clause: object): [text: string, options: Leaf][] {
   return Object.values(clause).map((given) => {
     const options: Leaf = typeof given === 'object' ? given : { value: given };
     return [String(options.value ?? options.query), options];

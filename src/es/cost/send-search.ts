@@ -17,6 +17,9 @@ const smallBytes = 8_000_000;
  */
 const slowShareBytes = 48 * 2 ** 20;
 
+/** The search could need more memory than all searches together may have. */
+export class TooCostlyError extends Failure {}
+
 /** Who waits for a search. */
 export interface Searcher {
   /**
@@ -32,7 +35,7 @@ export interface Searcher {
  * Sends a search, in its turn if it is costly. One that could need more than the whole budget waits until it is alone,
  * and runs if a trial shows that it needs less for the plans that it finds.
  *
- * @throws {Failure} `malformed-parameter` if it is too costly to run alone, and like `SearchTurns.take`
+ * @throws {TooCostlyError} if it is too costly to run alone, and like `SearchTurns.take`
  */
 export async function sendSearch<Source>(
   search: Search,
@@ -80,7 +83,7 @@ export async function sendSearch<Source>(
 
 function requireFit(neededBytes: number, maxBytes: number): void {
   if (neededBytes <= maxBytes) return;
-  throw new Failure(
+  throw new TooCostlyError(
     'malformed-parameter',
     `The search could take more than ${Math.round(maxBytes / 2 ** 20)} MiB of memory (SEARCH_BYTES). Use fewer ? ` +
       'after a * in wildcards, shorter prefixes and filters, or fewer inner_hits around them. Write hyphenated words ' +

@@ -6,7 +6,9 @@
 import type { estypes } from '@elastic/elasticsearch';
 import { Failure } from '../../lib/failure.ts';
 import type { Aggregation, Search } from '../client.ts';
-import { countShardBuckets, measureSearch, sampleBytes } from './search-cost.ts';
+import { countShardBuckets, readAggregation } from '../kinds.ts';
+import { mapValues } from '../map-leaves.ts';
+import { measureSearch, sampleBytes } from './search-cost.ts';
 
 type Aggregations = Record<string, Aggregation>;
 
@@ -17,8 +19,6 @@ interface Result {
   readonly [name: string]: unknown;
 }
 
-/** A sample for percentiles starts small. `cardinality` reserves 2¹⁴ registers for each bucket at once. */
-const emptySampleBytes = { percentiles: 1_000, cardinality: 16_384 };
 /** One value of a sample, on its shard and again on the node that was asked. */
 const valueBytes = 64;
 
@@ -27,21 +27,18 @@ export function toTrial(request: estypes.SearchRequest): estypes.SearchRequest {
   // Elasticsearch cannot search a single shard of a point in time, so the trial reads the live index. That has nearly
   // the same plans, because only a first page has aggregations, and its point in time was just opened.
   const { from = 0, aggs = {}, pit: _, ...rest } = request;
-  return { ...rest, aggs: toCounts(aggs), track_total_hits: from };
+  return { ...rest, aggs: mapValues(aggs, toCount), track_total_hits: from };
 }
 
-const toCounts = (all: Aggregations): Aggregations =>
-  Object.fromEntries(Object.entries(all).map(([name, each]) => [name, toCount(each)]));
-
 function toCount(aggregation: Aggregation): Aggregation {
-  const { percentiles, cardinality, terms, aggs } = aggregation;
-  const field = (percentiles ?? cardinality)?.field;
-  if (field !== undefined) return { value_count: { field } };
+  const { terms, aggs } = aggregation;
+  const { field, emptySampleBytes } = readAggregation(aggregation);
+  if (emptySampleBytes > 0 && field !== undefined) return { value_count: { field } };
   if (aggs === undefined) return aggregation;
-  if (terms === undefined) return { ...aggregation, aggs: toCounts(aggs) };
+  if (terms === undefined) return { ...aggregation, aggs: mapValues(aggs, toCount) };
   // A shard fills more buckets than the result keeps, and the trial must return all of them.
   const size = countShardBuckets(terms);
-  return { terms: { ...terms, size, shard_size: size }, aggs: toCounts(aggs) };
+  return { terms: { ...terms, size, shard_size: size }, aggs: mapValues(aggs, toCount) };
 }
 
 /**
@@ -74,15 +71,12 @@ export async function measureByTrial(
 
 function measureSamples(all: Aggregations, results: Result): number {
   let bytes = 0;
-  for (const [name, { percentiles, cardinality, aggs }] of Object.entries(all)) {
+  for (const [name, aggregation] of Object.entries(all)) {
     // Elasticsearch answers each aggregation under its name.
     const result = results[name] as Result;
-    if (percentiles || cardinality) {
-      const emptyBytes = percentiles ? emptySampleBytes.percentiles : emptySampleBytes.cardinality;
-      bytes += Math.min(emptyBytes + valueBytes * (result.value ?? 0), sampleBytes);
-    }
-    if (aggs === undefined) continue;
-    for (const bucket of result.buckets ?? [result]) bytes += measureSamples(aggs, bucket);
+    const { emptySampleBytes: emptyBytes } = readAggregation(aggregation);
+    if (emptyBytes > 0) bytes += Math.min(emptyBytes + valueBytes * (result.value ?? 0), sampleBytes);
+    for (const bucket of result.buckets ?? [result]) bytes += measureSamples(aggregation.aggs ?? {}, bucket);
   }
   return bytes;
 }

@@ -6,6 +6,7 @@ import type { estypes } from '@elastic/elasticsearch';
 import type { Query } from '../client.ts';
 import { countTerms } from '../cost/phrases.ts';
 import { properties } from '../generated/mapping.ts';
+import { applyTable, type ClauseTable, type TextKind } from '../kinds.ts';
 import { mapLeaves } from '../map-leaves.ts';
 import { separateParts, splitAtVaryingWords, varyPlurals } from './forms.ts';
 
@@ -33,17 +34,22 @@ interface Allowance {
 /** Returns a search that finds all that the given one does. A word scores the same in each of its forms. */
 export function addWordForms(request: estypes.SearchRequest): estypes.SearchRequest {
   const allowance = { termsLeft: maxAddedTerms };
-  return mapLeaves(request, (leaf) => varyLeaf(allowance, leaf) ?? leaf);
+  return mapLeaves(request, (leaf) => applyTable(varyByKind, leaf, allowance) ?? leaf);
 }
 
-/** Returns undefined if the clause has no other forms, as do the functions for each kind of clause. */
-function varyLeaf(allowance: Allowance, { match, match_phrase, multi_match }: Query): Query | undefined {
-  if (multi_match) return varyMultiMatch(allowance, multi_match);
-  const [field = '', given] = Object.entries(match ?? match_phrase ?? {})[0] ?? [];
+/** Each function returns undefined if the clause has no other forms. */
+const varyByKind: ClauseTable<TextKind, Allowance, Query | undefined> = {
+  match: (options, allowance) => varyField(allowance, options, varyMatch),
+  match_phrase: (options, allowance) => varyField(allowance, options, varyPhrase),
+  multi_match: (options, allowance) => varyMultiMatch(allowance, options),
+  // The beginning of a word has no plural.
+  match_bool_prefix: () => undefined,
+};
+
+function varyField(allowance: Allowance, options: object, vary: typeof varyMatch): Query | undefined {
+  const [field = '', given] = Object.entries(options)[0] ?? [];
   if (!textFields.has(field)) return undefined;
-  // The client's types also allow numbers, which Planbase never compiles for a text field.
-  const text = (typeof given === 'object' ? given : { query: given }) as Text;
-  return match ? varyMatch(allowance, field, text) : varyPhrase(allowance, field, text);
+  return vary(allowance, field, typeof given === 'object' ? given : { query: given });
 }
 
 function varyMatch(allowance: Allowance, field: string, text: Text): Query | undefined {

@@ -1,4 +1,3 @@
-import { requireNewFields } from '../../es/new-fields.ts';
 import { type FoundDocuments, PointInTimeGoneError, searchDocuments } from '../../es/search-documents.ts';
 import { problem } from '../../routes/answer.ts';
 import type { Handlers } from '../../routes/generated/handlers.ts';
@@ -46,8 +45,7 @@ export const searchPlans: Handlers<Context>['searchPlans'] = async (request, con
   await context.waits.untilVisible('search', caller, decodeChangeToken(headers['change-token']), signal);
   const org = caller.all ? undefined : caller.org;
   const bounds = { owner: chargedTo(context, principal), timeoutMs: context.searchTimeoutMs, signal };
-  const requireFields = () =>
-    requireNewFields(context.search, compilation.newFields, context.refills.settledEpoch, bounds);
+  const requireFields = () => context.search.fields.require(compilation, bounds);
   const find = (page?: Cursor) =>
     searchDocuments(context.search, { ...search, owner: bounds.owner }, page, signal);
   // While a lost index is being refilled, results could silently lack plans, so `refills` makes the search fail instead.

@@ -13,7 +13,7 @@ export async function openFirstPage(context: Context, principal: Principal): Pro
   const { cursors, search } = context;
   const slotId = cursors.open(chargedTo(context, principal));
   try {
-    const hasTokens = search.hasTokens();
+    const hasTokens = search.fields.has('tokens');
     const pointInTime = await openPointInTime(search, cursorLifetimeMs);
     cursors.onClose(slotId, () => void closePointInTime(search, pointInTime));
     return { slotId, pointInTime, hasTokens, expiresAtMs: Date.now() + cursorLifetimeMs };

@@ -1,0 +1,89 @@
+import type { Client } from '@elastic/elasticsearch';
+import { Failure } from '../lib/failure.ts';
+import { joinField } from './generated/mapping.ts';
+import { tree } from './generated/tree.ts';
+import { mapSearchErrors } from './search-errors.ts';
+
+/** For each release that has added fields to the index, the clause that matches the plans which have them. */
+const markers = {
+  /** 1.3.0: the join tokens. */
+  tokens: { term: { joinTokens: tree.relation } },
+  /** 1.4.0: those of `new-fields.ts`. Every plan has a deductible. */
+  newFields: { exists: { field: 'planCostShares_deductible' } },
+} as const;
+
+export type FieldGroup = keyof typeof markers;
+
+/** The fields of each group that a search needs, as it names them. */
+type UsedFields = { readonly [Group in FieldGroup]?: ReadonlySet<string> };
+type Bounds = { readonly timeoutMs: number; readonly signal: AbortSignal };
+
+// These are the keys of a constant.
+const groups = Object.keys(markers) as FieldGroup[];
+const countEveryMs = 5_000;
+
+/**
+ * Knows which fields the live generation has on every plan. The mapping alone does not tell: while an earlier version
+ * rebuilds the index, it also writes plans to the live generation, and they stay there if that rebuild is abandoned. So
+ * the plans are counted. Within one epoch only one version writes, so a good result holds until the epoch ends.
+ */
+export class IndexedFields {
+  /** The fields that the mapping is known to have, and those with another type. `watchLiveFields` updates both. */
+  mapped = new Set<string>();
+  changed: readonly string[] = [];
+  /** In the API, this returns `RefillGuard.settledEpoch`. */
+  readEpoch = (): string | undefined => undefined;
+  readonly #search: Client;
+  readonly #index: string;
+  #counted: { readonly epoch: string; readonly lacking: readonly FieldGroup[] } | undefined;
+  #nextCountAtMs = 0;
+
+  constructor(search: Client, index: string) {
+    this.#search = search;
+    this.#index = index;
+  }
+
+  /** For fields that only make a search faster. Answers from the last count, and starts another if one is due. */
+  has(group: FieldGroup): boolean {
+    if (this.readEpoch() !== undefined && performance.now() >= this.#nextCountAtMs) {
+      this.#nextCountAtMs = performance.now() + countEveryMs;
+      // After an error, the last result still applies. Joins would only add to the load of a struggling cluster.
+      this.#findLacking({ timeoutMs: countEveryMs, signal: AbortSignal.timeout(countEveryMs) }).catch(
+        () => {},
+      );
+    }
+    return this.#isKnown(group);
+  }
+
+  /** Throws `Failure('unavailable')` if some plan lacks fields that a search needs. Pass the search's `Compilation`. */
+  async require(used: UsedFields, bounds: Bounds): Promise<void> {
+    if (groups.every((group) => !used[group]?.size || this.#isKnown(group))) return;
+    const names = new Set((await this.#findLacking(bounds)).flatMap((group) => [...(used[group] ?? [])]));
+    if (names.size === 0) return;
+    const detail =
+      `The search index lacks ${[...names].join(', ')} for this search, because an earlier version of Planbase ` +
+      'filled it. Retry after an operator has rebuilt the index.';
+    throw new Failure('unavailable', detail, { retryAfterS: 30, reason: 'index of another version' });
+  }
+
+  #isKnown(group: FieldGroup): boolean {
+    return this.#counted?.lacking.includes(group) === false && this.#counted.epoch === this.readEpoch();
+  }
+
+  async #findLacking({ timeoutMs, signal }: Bounds): Promise<FieldGroup[]> {
+    const epoch = this.readEpoch();
+    const query = { term: { [joinField]: tree.relation } };
+    const aggs = { plans: { filters: { filters: { all: query, ...markers } } } };
+    const options = { size: 0, timeout: `${timeoutMs}ms`, allow_partial_search_results: false };
+    type Counts = { plans: { buckets: Record<string, { doc_count: number }> } };
+    const { timed_out, aggregations } = await mapSearchErrors(
+      this.#search.search<never, Counts>({ index: this.#index, query, aggs, ...options }, { signal }),
+    );
+    if (timed_out) throw new Failure('unavailable', 'The search took too long. Try again.');
+    const count = (name: string) => aggregations?.plans.buckets[name]?.doc_count ?? 0;
+    const lacking = groups.filter((group) => count(group) < count('all'));
+    // An empty index proves nothing, because an earlier version may be about to fill it.
+    this.#counted = epoch === undefined || count('all') === 0 ? undefined : { epoch, lacking };
+    return lacking;
+  }
+}

@@ -1,0 +1,45 @@
+import { errors, type estypes } from '@elastic/elasticsearch';
+import type { Search } from './client.ts';
+import { type Searcher, sendSearch, TooCostlyError } from './cost/send-search.ts';
+import type { FieldGroup } from './indexed-fields.ts';
+import { rewriteJoins } from './joins/rewrite.ts';
+import { requireKnownKinds } from './map-leaves.ts';
+import { hasTooManyClauses } from './search-errors.ts';
+import { addWordForms } from './word-forms/add-forms.ts';
+
+/**
+ * Like `sendSearch`, but texts also match in their other forms, and with as few joins as possible. Both can take a search
+ * beyond its memory budget or Elasticsearch's limit on clauses. Then it runs with its joins, and at last as it was written.
+ *
+ * @param has tells whether all plans that the search reads have certain fields; only asked if they would help
+ */
+export async function sendWithFallbacks<Source>(
+  search: Search,
+  request: estypes.SearchRequest,
+  searcher: Searcher,
+  has = (group: FieldGroup) => search.fields.has(group),
+): Promise<estypes.SearchResponse<Source>> {
+  const refused: estypes.SearchRequest[] = [];
+  let refusal: unknown;
+  for (const worded of [addWordForms(request), request]) {
+    const rewritten = rewriteJoins(worded);
+    for (const version of [
+      !Bun.deepEquals(rewritten, worded) && has('tokens') ? rewritten : worded,
+      worded,
+    ]) {
+      if (refused.some((each) => Bun.deepEquals(each, version))) continue;
+      if (search.checksKinds) requireKnownKinds(version);
+      try {
+        return await sendSearch<Source>(search, version, searcher);
+      } catch (error) {
+        if (!isTooLarge(error) || searcher.signal.aborted) throw error;
+        refused.push(version);
+        refusal = error;
+      }
+    }
+  }
+  throw refusal;
+}
+
+const isTooLarge = (error: unknown) =>
+  error instanceof TooCostlyError || (error instanceof errors.ResponseError && hasTooManyClauses(error.body));
