@@ -1,9 +1,9 @@
 import type { IndexSettings } from './client.ts';
+import { certainThousandsComma, thousandsComma } from './commas.ts';
 import { maxJoined } from './words.ts';
 
-/** Together, these match right after a comma of a number below one trillion. Java allows no repeated group in a lookbehind. */
-const afterDigitGroups = String.raw`(?<=(?<!\d,?)\d{1,3},(?:\d{3},)?(?:\d{3},)?)`;
-const beforeDigitGroups = String.raw`(?=\d{3}(?:,\d{3}){0,2}(?!,?\d))`;
+/** The tests that follow the pattern's first character, which is the comma. */
+const afterComma = certainThousandsComma.source.slice(1);
 
 /**
  * How texts become words: without accents, and both joined and separate at hyphens and apostrophes, so that `xray`,
@@ -31,12 +31,12 @@ export const analysis = {
     // over a text is cheaper than two.
     accents_and_thousands: {
       type: 'pattern_replace',
-      pattern: `[,\\u0300-\\u036f](?:(?<!,)|${afterDigitGroups}${beforeDigitGroups})`,
+      pattern: `[,\\u0300-\\u036f](?:(?<!,)|${afterComma})`,
       replacement: '',
     },
     // A cursor holds the value by which a list is sorted, and has room for only so much.
     beginning: { type: 'pattern_replace', pattern: '(?s)^(.{200}).+', replacement: '$1' },
-    inner_signs: { type: 'pattern_replace', pattern: "['’]|(?<=\\d),(?=\\d{3})", replacement: '' },
+    inner_signs: { type: 'pattern_replace', pattern: `['’]|${thousandsComma.source}`, replacement: '' },
     separators: { type: 'pattern_replace', pattern: '[^\\p{L}\\p{M}\\p{N}]+', replacement: ' ' },
     capitals: { type: 'pattern_replace', pattern: '(\\p{Ll})(?=\\p{Lu})', replacement: '$1 ' },
     // "Gold 3 $0" must not join into 30.

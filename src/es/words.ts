@@ -2,6 +2,7 @@
 import { listOtherNames } from '../plan/insurer-names.ts';
 import { states } from '../plan/states.ts';
 import type { Plan } from '../plan/types.ts';
+import { thousandsComma } from './commas.ts';
 
 /** How many consecutive words also match as one. More would exceed the default of `index.max_shingle_diff`. */
 export const maxJoined = 4;
@@ -32,4 +33,7 @@ export const beginsHiosId = (text: string): boolean => /^\d{5}(?:[a-z]|$)/i.test
 
 /** Splits a text where the analyzer `joined` does, except at capitals: `Kid's` and `7,500` are one word each. */
 export const splitWords = (text: string): string[] =>
-  text.replaceAll(/['’]|(?<=\d),(?=\d{3})/g, '').match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu) ?? [];
+  text
+    .replaceAll(thousandsComma, '')
+    .replaceAll(/['’]/g, '')
+    .match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu) ?? [];

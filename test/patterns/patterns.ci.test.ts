@@ -3,6 +3,7 @@ import { describe, expect, test } from 'bun:test';
 import { checkSync } from 'recheck/lib/browser.js';
 import ts from 'typescript';
 import { quantity } from '../../insurance/rules/drugs/strength.ts';
+import { certainThousandsComma } from '../../src/es/commas.ts';
 import { expectLinearTime } from '../support/linear-time.ts';
 import { type FoundPattern, findPatterns, findPatternsIn } from './find.ts';
 
@@ -46,7 +47,8 @@ function* worstCases(source: string): Generator<string> {
 }
 
 const composed = { source: quantity.source, flags: quantity.flags, at: 'insurance/rules/drugs/strength.ts' };
-const distinct = new Map([...patterns, composed].map((one) => [`/${one.source}/${one.flags}`, one]));
+const comma = { source: certainThousandsComma.source, flags: '', at: 'src/es/commas.ts' };
+const distinct = new Map([...patterns, composed, comma].map((one) => [`/${one.source}/${one.flags}`, one]));
 
 describe('every regular expression takes linear time', () => {
   test.each([...distinct.values()].map((one) => [one.at, one] as const))(
@@ -68,6 +70,7 @@ describe('every regular expression takes linear time', () => {
     // The format `regex` of ajv-formats: it is bundled, but no schema uses it.
     expect(dynamic.toSorted()).toEqual([
       `${composed.at} in no function`,
+      `${comma.at} in no function`,
       // It refuses a pattern with unbounded repetition.
       'src/es/reading/phrase.ts in compile',
       // It takes only the contract's patterns, which the validators have, too.

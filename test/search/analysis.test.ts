@@ -12,6 +12,10 @@ const names = [
   'Fir 20,5000',
   'Rx 10,50,900',
   'Rx 700,800,60',
+  'Areas 750,751,752 North',
+  'Yew 3,400ded',
+  'Rx 15,45,100 Plus',
+  'Max $125,751 or 751,000',
 ];
 const { plan, headers } = await makeOrg();
 await createPlans(
@@ -25,18 +29,33 @@ test.each([
   ['$2,500', 'Ash $2,500 Gold'],
   ['1500000', 'Oak 1,500,000 Gold'],
   ['5000', 'Fir 20,5000'],
+  ['125,751', 'Max $125,751 or 751,000'],
+  ['750,751,752', 'Areas 750,751,752 North'],
+  ['15,45,100', 'Rx 15,45,100 Plus'],
 ])('"%s" lists only %s', async (q, planName) => {
   const answer = await call('GET', `/v1/plans?${new URLSearchParams({ q })}`, { headers });
   expect(await answer.json()).toMatchObject({ items: [{ planName }] });
 });
 
 test.each([
+  ['751', 'Areas 750,751,752 North'],
   ['900', 'Rx 10,50,900'],
   ['700', 'Rx 700,800,60'],
 ])('a match for %s finds that number in the list %s', async (text, planName) => {
   const body = { query: { match: { planName: text } } };
   const answer = await call('POST', '/v1/search', { headers, body });
   expect(await answer.json()).toMatchObject({ hits: [{ source: { planName } }] });
+});
+
+test.each(names)('%s finds itself as a phrase', async (planName) => {
+  const body = { query: { match_phrase: { planName } } };
+  const answer = await call('POST', '/v1/search', { headers, body });
+  expect(await answer.json()).toMatchObject({ hits: [{ source: { planName } }] });
+});
+
+test('the reading of a phrase keeps a number whole if letters follow it', async () => {
+  const answer = await call('GET', '/v1/plans?q=3,400ded&include=reading', { headers });
+  expect(await answer.json()).toMatchObject({ items: [{ planName: 'Yew 3,400ded' }] });
 });
 
 // Official distributions implement every option.

@@ -1,4 +1,6 @@
 /** A text from a search box as words, and what runs of them can mean. */
+
+import { thousandsComma } from '../commas.ts';
 import { fold } from '../lists/clauses.ts';
 import { labels } from '../lists/labels.ts';
 import { abbreviations } from './everyday-words.ts';
@@ -68,17 +70,20 @@ export interface Vocabulary {
 export const maxWords = 32;
 
 const word =
-  /w\/o\b|<>|=[<>]|(?<!-)[<>]=?|[≤≦⩽≥≧⩾＜＞]|(?<=00|\dk)\+$|\$?[\p{L}\p{N}](?:[\p{L}\p{M}\p{N}]|['’](?=\p{L})|(?<=\d)(?:,(?=\d{3}\b)|\.(?=\d)))*/giu;
+  /w\/o\b|<>|=[<>]|(?<!-)[<>]=?|[≤≦⩽≥≧⩾＜＞]|(?<=00|\dk)\+$|\$?[\p{L}\p{N}](?:[\p{L}\p{M}\p{N}]|['’](?=\p{L})|(?<=\d)\.(?=\d))*/giu;
 
 /** Such as `LHT-100` or `example.com:gold:2026`, but not `deductible:500`. */
 const isId = (part: string) => /^(?!ded|year)(?:[a-z]|\d{5}[a-z])/i.test(part) && /[-:_]\d/.test(part);
 
 export function toWords(text: string): Word[] {
-  return [...text.matchAll(/\S+/g)].flatMap(({ 0: part, index }) =>
-    isId(part)
-      ? [toWord(part, index)]
-      : Array.from(part.matchAll(word), (found) => toWord(found[0], index + found.index)),
-  );
+  return [...text.matchAll(/\S+/g)].flatMap(({ 0: part, index }) => {
+    if (isId(part)) return [toWord(part, index)];
+    // A comma between thousands continues a word, as a digit in its place does.
+    const found = part.replaceAll(thousandsComma, '0').matchAll(word);
+    return Array.from(found, ({ 0: { length }, index: at }) =>
+      toWord(part.slice(at, at + length), index + at),
+    );
+  });
 }
 
 function toWord(typed: string, index: number): Word {

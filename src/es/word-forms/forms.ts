@@ -2,6 +2,7 @@
  * Other ways to write a text, for the names that the analyzer in `analysis.ts` would miss. Another token filter cannot
  * do this: after a rollback, the local Elasticsearch of 1.3.0 could not open an index that uses one.
  */
+import { certainThousandsComma } from '../commas.ts';
 
 /** The analyzer only removes a final "s", and not even that after "ee" or "oe". The first matching rule applies. */
 const endings: readonly (readonly [ending: RegExp, other: string])[] = [
@@ -48,12 +49,16 @@ export function splitAtVaryingWords(text: string): string[] {
   return starts.map((start, at) => words.slice(start, starts[at + 1]).join(' '));
 }
 
-/** Punctuation within a word, except what the analyzer removes: a possessive, and the comma between thousands. */
+/** Punctuation within a word, except a possessive, which the analyzer removes. */
 const innerPunctuation =
-  /(?<=[\p{L}\p{M}\p{N}])(?!['‘’＇]s(?![\p{L}\p{N}])|(?<=\d),\d{3}(?!\d))[-\u2010\u2011_.,:;'‘’＇·\p{Cf}]+(?=[\p{L}\p{N}])/giu;
+  /(?<=[\p{L}\p{M}\p{N}])(?!['‘’＇]s(?![\p{L}\p{N}]))[-\u2010\u2011_.,:;'‘’＇·\p{Cf}]+(?=[\p{L}\p{N}])/giu;
 
 /**
  * Writes "check-up" as "check up". In the middle of a phrase, Lucene tries such a word only as "checkup", and then
  * expects the next word one position too early (LUCENE-7398).
  */
-export const separateParts = (text: string): string => text.replaceAll(innerPunctuation, ' ');
+export const separateParts = (text: string): string =>
+  text
+    .split(certainThousandsComma)
+    .map((piece) => piece.replaceAll(innerPunctuation, ' '))
+    .join(',');
