@@ -47,6 +47,16 @@ test('only the first page has aggregations, and a full last page has no cursor',
   expect([last.hits.length, last.aggregations, last.cursor]).toEqual([1, undefined, undefined]);
 });
 
+test.each([[undefined], [['planType']]])(
+  "a cursor for the sort %j ends with the hit's ID, not its position",
+  async (sort) => {
+    const search = { size: 1, paged: true, sort };
+    const { hits, cursor } = await toResult(world.tokens.ours, search);
+    await toResult(world.tokens.ours, { ...search, cursor, closeCursor: true });
+    expect(Buffer.from(cursor, 'base64url').toString()).toContain(`"${hits[0].objectId}"]`);
+  },
+);
+
 test('rejects a cursor of another search or caller, and a forged one', async () => {
   const { ours, theirs } = world.tokens;
   const search = { size: 3, paged: true };

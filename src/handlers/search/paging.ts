@@ -7,6 +7,7 @@ import type { Context } from '../context.ts';
 import { chargedTo } from '../limits.ts';
 import { type Cursor, type CursorOwner, cursorLifetimeMs, sealCursor } from './cursors.ts';
 import { readSize } from './request.ts';
+import { compileSort } from './result-options.ts';
 
 /** Opens a point in time for the pages of a search. Throws like `acquireSlot`, and `Failure('unavailable')`. */
 export async function openFirstPage(context: Context, principal: Principal): Promise<Cursor> {
@@ -31,7 +32,8 @@ export async function turnPage(
   { hits: { hits }, pointInTime = page.pointInTime }: FoundDocuments,
 ): Promise<string | undefined> {
   const size = readSize(owner.request);
-  const after = hits[size - 1]?.sort;
+  // Elasticsearch appends the hit's position among the documents of all organizations, which a cursor would reveal.
+  const after = hits[size - 1]?.sort?.slice(0, compileSort(owner.request.sort).length);
   if (hits.length > size && after !== undefined)
     return sealCursor(await readCursorKey(context.store), owner, { ...page, pointInTime, after });
   // A client that repeats the only page of a search has no cursor, so it does not need this point in time.
