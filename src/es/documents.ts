@@ -3,6 +3,7 @@ import { hasUnknownCopay } from '../plan/own-copay.ts';
 import type { Plan } from '../plan/types.ts';
 import { longTexts } from './cost/hit-size.ts';
 import { tree } from './generated/tree.ts';
+import { copyBenefits } from './joins/benefit-copies.ts';
 import { listTokens } from './joins/tokens.ts';
 import { copyOwnAmounts } from './own-amounts.ts';
 import { listPlaces } from './places.ts';
@@ -23,6 +24,7 @@ export interface PlanAtRevision {
 /** A document of a plan, routed by the plan's id and at the plan's revision as its version. */
 export interface PlanDocument {
   readonly id: string;
+  /** A plan's source also has lists of nested documents. This type is released, and so cannot gain them. */
   readonly source: Readonly<
     Record<
       string,
@@ -67,6 +69,8 @@ export function planDocuments({ plan, revision, body, bucket, checksum }: PlanAt
       ...(repeatsCode && { repeatsCode: 1 }),
       ...(parentId === undefined && {
         joinTokens: tokens.join(' '),
+        ...copyBenefits(nodes),
+        hasNestedValues: true,
         ...copyOwnAmounts(nodes),
         planHit: encodePlanHit(id, Number(revision), fields),
       }),

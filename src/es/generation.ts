@@ -6,6 +6,7 @@ import { joinField, mapping } from './generated/mapping.ts';
 import { tree } from './generated/tree.ts';
 import { orIndexNotFound } from './index-not-found.ts';
 import { ensureIndex } from './indices.ts';
+import { copiesMapping } from './joins/benefit-copies.ts';
 import { tokensMapping } from './joins/tokens.ts';
 import { ownAmountsMapping } from './own-amounts.ts';
 import { placesMapping } from './places.ts';
@@ -34,6 +35,9 @@ export const properties = {
   exclusions: withoutNorms(exclusions),
   ...wordsMapping,
   ...tokensMapping,
+  ...copiesMapping,
+  /** See `indexed-fields.ts`. */
+  hasNestedValues: { type: 'boolean', doc_values: false },
   ...ownAmountsMapping,
   ...planHitMapping,
   /** `NAME:VALUE` of each attribute of a plan: the names are free, and the mapping is strict. */

@@ -10,6 +10,8 @@ const markers = {
   tokens: { term: { joinTokens: tree.relation } },
   /** 1.4.0: those of `new-fields.ts`. Every plan has a deductible. */
   newFields: { exists: { field: 'planCostShares_deductible' } },
+  /** 1.5.0: the copies of benefits, and a plan's parts. A plan may have neither, so they have a flag. */
+  newestFields: { term: { hasNestedValues: true } },
 } as const;
 
 export type FieldGroup = keyof typeof markers;

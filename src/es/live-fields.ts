@@ -17,6 +17,7 @@ interface Field {
   readonly type?: string;
   readonly format?: string;
   readonly fields?: Readonly<Record<string, Field>>;
+  readonly properties?: Readonly<Record<string, Field>>;
 }
 
 type Fields = Readonly<Record<string, Field>>;
@@ -67,7 +68,11 @@ function findChanged(live: Fields, own: Fields = properties, scope = ''): string
     const found = live[name];
     if (found === undefined) return [];
     if (found.type !== field.type || found.format !== field.format) return [scope + name];
-    return findChanged(found.fields ?? {}, field.fields, `${scope}${name}.`);
+    return findChanged(
+      found.fields ?? found.properties ?? {},
+      field.fields ?? field.properties ?? {},
+      `${scope}${name}.`,
+    );
   });
 }
 

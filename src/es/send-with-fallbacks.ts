@@ -3,6 +3,7 @@ import type { Search } from './client.ts';
 import { type Searcher, sendSearch, TooCostlyError } from './cost/send-search.ts';
 import type { FieldGroup } from './indexed-fields.ts';
 import { rewriteJoins } from './joins/rewrite.ts';
+import { useCopies } from './joins/use-copies.ts';
 import { requireKnownKinds } from './map-leaves.ts';
 import { hasTooManyClauses } from './search-errors.ts';
 import { addWordForms } from './word-forms/add-forms.ts';
@@ -22,11 +23,7 @@ export async function sendWithFallbacks<Source>(
   const refused: estypes.SearchRequest[] = [];
   let refusal: unknown;
   for (const worded of [addWordForms(request), request]) {
-    const rewritten = rewriteJoins(worded);
-    for (const version of [
-      !Bun.deepEquals(rewritten, worded) && has('tokens') ? rewritten : worded,
-      worded,
-    ]) {
+    for (const version of [avoidJoins(worded, has), worded]) {
       if (refused.some((each) => Bun.deepEquals(each, version))) continue;
       if (search.checksKinds) requireKnownKinds(version);
       try {
@@ -39,6 +36,18 @@ export async function sendWithFallbacks<Source>(
     }
   }
   throw refusal;
+}
+
+/** Tokens are faster for a filter, so the copies get only the joins that those leave. */
+function avoidJoins(
+  request: estypes.SearchRequest,
+  has: (group: FieldGroup) => boolean,
+): estypes.SearchRequest {
+  const apply = (given: estypes.SearchRequest, rewrite: typeof rewriteJoins, group: FieldGroup) => {
+    const rewritten = rewrite(given);
+    return !Bun.deepEquals(rewritten, given) && has(group) ? rewritten : given;
+  };
+  return apply(apply(request, rewriteJoins, 'tokens'), useCopies, 'newestFields');
 }
 
 const isTooLarge = (error: unknown) =>

@@ -1,14 +1,18 @@
-import { expect, test } from 'bun:test';
+import { expect, mock, test } from 'bun:test';
 import { measureSearch } from '../../src/es/cost/search-cost.ts';
 import { tree } from '../../src/es/generated/tree.ts';
+import { toCopySort } from '../../src/es/joins/benefit-copies.ts';
 import { rewriteJoins } from '../../src/es/joins/rewrite.ts';
+import { useCopies } from '../../src/es/joins/use-copies.ts';
 import { planClauses } from '../../src/es/lists/plan-filter.ts';
 import { findPlans } from '../../src/es/lists/plans.ts';
 import { searchDocuments } from '../../src/es/search-documents.ts';
 import { Compilation } from '../../src/handlers/search/compilation.ts';
 import { compileSearch } from '../../src/handlers/search/request.ts';
+import { disconnected } from '../../src/lib/in-turns.ts';
 import { makeRandom } from '../../workshop/chaos/random.ts';
 import { openIndex, timeoutMs } from './open-index.ts';
+import { makeBenefitFilter, makeFacets } from './random-facets.ts';
 import { amounts, codes, makeObject, makeSearch, orgs } from './random-joins.ts';
 
 /* The suite `evolution` also runs this file with a new child type, in a copy of the project that has no instance. */
@@ -68,6 +72,51 @@ test(`${searches} random searches have the same results with and without their j
     expect(rewrittenWithHits.join()).toContain(`"joinTokens":"${node.relation}`);
 });
 
+test(`${searches} random searches have the same results with and without the copies of benefits`, async () => {
+  const random = makeRandom(seed);
+  const sent: string[] = [];
+  for (let count = 0; count < searches; count++) {
+    const query = random.chance(0.5) ? { match_all: {} } : hasChild('benefit', makeBenefitFilter(random));
+    const body = { query, aggs: makeFacets(random) };
+    const request = compile(body, random.pick([{ all: true }, { org, all: false }]));
+    const client = random.pick([mixed.copying, mixed.rewriting]);
+    const [found, expected] = await Promise.all([find(client, request), find(mixed.joining, request)]);
+    expect(found, JSON.stringify(body)).toEqual(expected);
+    if (found.hits.hits.length > 0) sent.push(JSON.stringify(useCopies(request)));
+  }
+  for (const part of ['"field":"benefitCopies.', '"benefitCopies","query"', 'reverse_nested', '"children"'])
+    expect(sent.filter((each) => each.includes(part)).length, part).toBeGreaterThan(searches / 25);
+});
+
+test('a sort by the copies gives each plan the least or greatest copay of its matching benefits', async () => {
+  const random = makeRandom(seed);
+  const { index, joining } = mixed;
+  const read = async (query, sort) =>
+    (await joining.search({ index, query, sort, size: 1_000, _source: false })).hits.hits;
+  let comparedCount = 0;
+  for (let count = 0; count < 20; count++) {
+    const [filter, mode] = [makeBenefitFilter(random), random.pick(['min', 'max'])];
+    const copy = toCopySort('benefit', 'copay', filter);
+    if (copy === undefined) continue;
+    const sorted = await read({ term: { relation: 'plan' } }, [
+      { [copy.field]: { mode, order: 'asc', nested: copy.nested } },
+    ]);
+    const matching = allOf({ term: { relation: 'benefit' } }, { exists: { field: 'copay' } }, filter);
+    // The last benefit of each plan wins.
+    const benefits = await read(matching, ['planId', { copay: mode === 'min' ? 'desc' : 'asc' }]);
+    const found = sorted.flatMap(({ _id, sort: [copay] }) => (copay === 'Infinity' ? [] : [[_id, copay]]));
+    expect(new Map(found), JSON.stringify(filter)).toEqual(new Map(benefits.map(({ sort }) => sort)));
+    comparedCount += found.length;
+  }
+  expect(comparedCount).toBeGreaterThan(500);
+});
+
+test('the copies sort by nothing that they lack', () => {
+  expect(toCopySort('planserviceCostShare', 'copay')).toBeUndefined();
+  expect(toCopySort('benefit', 'name.keyword')).toBeUndefined();
+  expect(toCopySort('benefit', 'copay', { match: { name: 'visit' } })).toBeUndefined();
+});
+
 test('random lists have the same plans with and without their joins', async () => {
   const random = makeRandom(seed);
   const { index, joining, rewriting } = mixed;
@@ -115,6 +164,12 @@ const byList = (filter) => (search) => list(search, { org, ...filter });
 
 test.each([
   ['one benefit', bySearch(hasChild('benefit', cheapBenefit('specialist')))],
+  ['two values of any benefit', bySearch(hasChild('benefit', allOf(cheap, { term: { covered: true } })))],
+  [
+    'a facet on benefits',
+    async (search) =>
+      (await find(search, compile({ aggs: { codes: { stats: { field: 'benefits.copay' } } } }))).hits.hits,
+  ],
   ['any benefit', bySearch(hasChild('benefit', cheap))],
   [
     'two benefits',
@@ -155,6 +210,15 @@ test('ranges of tokens count as memory, but never cause a search to be refused',
   const maxBytes = 2 * measureSearch(request, 1).neededBytes;
   expect(measureSearch(rewriteJoins(request), 1).neededBytes).toBeGreaterThan(maxBytes);
   expect(await findWithin(maxBytes, request)).toEqual(await find(usual.joining, request));
+});
+
+test('a search whose client has left while it waited for its turn is not tried again', async () => {
+  const take = mock(() => Promise.reject(disconnected()));
+  usual.rewriting.budget = { maxBytes: 1e9, take };
+  const patterns = Array.from({ length: 9 }, () => ({ wildcard: { planType: '*o' } }));
+  const query = allOf(hasChild('benefit', cheap), { match: { planName: 'class' } }, ...patterns);
+  await expect(find(usual.rewriting, { ...compile({ query }), owner: org })).rejects.toThrow();
+  expect(take).toHaveBeenCalledTimes(1);
 });
 
 test("a repeated search is answered from Elasticsearch's request cache", async () => {

@@ -116,3 +116,28 @@ test('pages that began before the repair of that plan keep their join', async ()
   await untilRewritten();
   expect(await search({ ...paged, cursor })).toEqual({ total: 2, isJoined: true });
 });
+
+test('a facet on benefits keeps its join until every plan has the copies', async () => {
+  const isJoined = async () => {
+    const before = proxy.searches.length;
+    await send({ aggs: { codes: { terms: { field: 'benefits.code' } } } });
+    return proxy.searches.slice(before).some((sent) => sent.includes('"children"'));
+  };
+  expect(await isJoined()).toBe(false);
+  await write('b', { hasNestedValues: undefined });
+  await redis.hset(state, 'epoch', 4);
+  expect((await send(byDeductible)).status).toBe(200);
+  expect(await isJoined()).toBe(true);
+  expect(await search()).toMatchObject({ isJoined: false });
+  const bounds = { timeoutMs: 60_000, signal: new AbortController().signal };
+  const used = { newFields: new Set(['notes']), newestFields: new Set(['benefits.copay']) };
+  await expect(client.fields.require(used, bounds)).rejects.toThrow('lacks benefits.copay for');
+});
+
+test('a cursor gets 410 once its index has been replaced', async () => {
+  const query = { match_all: {} };
+  const { cursor } = await search({ ...paged, query });
+  await ensureGeneration(client, { index: `${plans}-2`, store: 'own', shards: 1 });
+  await client.indices.delete({ index });
+  expect((await send({ ...paged, query, cursor })).status).toBe(410);
+});

@@ -7,19 +7,20 @@ import { Names } from '../../src/names.ts';
 
 export const timeoutMs = 60_000;
 
-/** Fills an index of its own. Returns one client that keeps all joins, one that rewrites them, and one that reads `planHit`. */
+/** Fills an index of its own. Its clients keep all joins, rewrite them, do so without tokens, or read `planHit`. */
 export async function openIndex(indexed, shards: number) {
   const names = new Names(`test-${crypto.randomUUID().slice(0, 8)}`);
   const open = () => openSearch(process.env['ELASTICSEARCH_URLS'].split(','), timeoutMs, names);
-  const [joining, rewriting, withPlanHits] = [open(), open(), open()];
+  const [joining, rewriting, copying, withPlanHits] = [open(), open(), open(), open()];
   rewriting.fields.has = () => true;
   rewriting.checksKinds = true;
+  copying.fields.has = (group) => group !== 'tokens';
   withPlanHits.fields.mapped.add('planHit');
   const index = names.plans;
   await ensureHidden(joining, { index, store: 'test', shards });
   afterAll(async () => {
     await joining.indices.delete({ index });
-    await Promise.all([joining, rewriting, withPlanHits].map((search) => search.close()));
+    await Promise.all([joining, rewriting, copying, withPlanHits].map((search) => search.close()));
   });
   // Only a shard with several segments needs the ordinals by which a test recognizes a join.
   for (const segment of [indexed.slice(0, 50), indexed.slice(50)]) {
@@ -41,5 +42,5 @@ export async function openIndex(indexed, shards: number) {
     await bulk({ search: joining }, steps);
     await joining.indices.refresh({ index });
   }
-  return { index, joining, rewriting, withPlanHits };
+  return { index, joining, rewriting, copying, withPlanHits };
 }

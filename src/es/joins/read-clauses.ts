@@ -50,6 +50,16 @@ export function listRequired(query: Query): Query[] {
   ];
 }
 
+/** Returns the organization to which a query restricts its hits, and so all that its search reads, if any. */
+export const readOrg = (query: Query = {}): FieldValue | undefined =>
+  listRequired(query).flatMap((clause) => readOnlyValue(clause, '_org') ?? [])[0];
+
+/** Whether a join only asks if some child matches, without scoring or counting them. */
+export function isPlainJoin(join: NonNullable<Query['has_child']>): boolean {
+  const { score_mode = 'none', min_children, max_children } = join;
+  return score_mode === 'none' && min_children === undefined && max_children === undefined;
+}
+
 /** Replaces each clause of a `bool`. Returns undefined if one has no replacement. */
 export function mapBool(bool: Bool, replace: (clause: Query) => Query | undefined): Query | undefined {
   const mapped = { ...bool };

@@ -4,28 +4,33 @@ import type { FieldValue } from '../../plan/document/tree.ts';
 import type { Query } from '../client.ts';
 import { joinField, relations } from '../generated/mapping.ts';
 import { tree } from '../generated/tree.ts';
+import { mapInner } from '../kinds.ts';
 import { anyOf } from '../lists/clauses.ts';
 import { mapQueries } from '../map-leaves.ts';
-import { listRequired, mapBool, readCondition, readOnlyValue } from './read-clauses.ts';
+import { listRequired, readCondition, readOnlyValue, readOrg } from './read-clauses.ts';
 import { Translation } from './translation.ts';
 
 /** Rewrites a search for an index in which every plan has its tokens. */
 export function rewriteJoins(request: estypes.SearchRequest): estypes.SearchRequest {
-  return mapQueries(request, rewriteQuery);
+  const org = readOrg(request.query);
+  return replaceJoins(request, ({ has_child, has_parent }) =>
+    has_child ? rewriteHasChild(has_child, org) : has_parent && rewriteHasParent(has_parent, org),
+  );
 }
 
-function rewriteQuery(query: Query): Query {
-  const [org] = listRequired(query).flatMap((clause) => readOnlyValue(clause, '_org') ?? []);
-  return rewriteClause(query, org);
-}
+/** Returns a filter that matches what a join does; undefined if there is none, or if the clause is no join. */
+type ToFilter = (clause: Query) => Query | undefined;
 
-/** @param org the organization to which the whole query restricts its hits, if any */
-function rewriteClause(clause: Query, org: FieldValue | undefined): Query {
-  const { bool, has_child, has_parent } = clause;
-  if (bool) return mapBool(bool, (inner) => rewriteClause(inner, org)) ?? clause;
-  const replacement = has_child
-    ? rewriteHasChild(has_child, org)
-    : has_parent && rewriteHasParent(has_parent, org);
+/** Replaces the outermost joins of a search by filters, and keeps their scores and inner hits. */
+export const replaceJoins = (request: estypes.SearchRequest, toFilter: ToFilter): estypes.SearchRequest =>
+  mapQueries(request, (query) => rewriteClause(query, toFilter));
+
+function rewriteClause(clause: Query, toFilter: ToFilter): Query {
+  const { boosting, has_child, has_parent } = clause;
+  // A `boosting` holds a join that has been replaced already.
+  if (!boosting && !has_child && !has_parent)
+    return mapInner(clause, (inner) => rewriteClause(inner, toFilter)) ?? clause;
+  const replacement = toFilter(clause);
   if (replacement === undefined) return clause;
   const { boost, inner_hits } = has_child ?? has_parent ?? {};
   // Inner hits can only come from the original join, so it stays in the query as the `negative` of a `boosting`. That

@@ -11,6 +11,7 @@ import { tree } from '../generated/tree.ts';
 import {
   type Bounds,
   type Condition,
+  isPlainJoin,
   listRequired,
   mapBool,
   readCondition,
@@ -43,9 +44,8 @@ export class Translation {
 
   /** Matches plans in which some object of the relation `parent` matches the join. */
   ofJoin(join: NonNullable<Query['has_child']>, parent = tree.relation): Query | undefined {
-    const { type, query = {}, score_mode = 'none', min_children, max_children } = join;
-    const isPlain = score_mode === 'none' && min_children === undefined && max_children === undefined;
-    if (!isPlain || !isChildOf(parent, type)) return undefined;
+    const { type, query = {} } = join;
+    if (!isPlainJoin(join) || !isChildOf(parent, type)) return undefined;
     // A plan and its objects have the same organization, so a clause on `_org` can test the plan instead. It is dropped
     // if the enclosing query already requires that organization, because testing it twice costs 50% more.
     const { ofOrg = [], others = [] } = Object.groupBy(listRequired(query), (clause) => {
