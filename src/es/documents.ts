@@ -72,7 +72,7 @@ export function planDocuments({ plan, revision, body, bucket, checksum }: PlanAt
         ...copyBenefits(nodes),
         hasNestedValues: true,
         ...copyOwnAmounts(nodes),
-        planHit: encodePlanHit(id, Number(revision), fields),
+        planHit: encodePlanHit(id, Number(revision), { ...fields, planCostShares: parsed.planCostShares }),
       }),
     },
   }));

@@ -93,3 +93,11 @@ test.each([
   expect(request.needsOnlyPlanHits).toBe(false);
   expect(await find(withPlanHits, body)).toEqual(await find(withDocuments, body));
 });
+
+test("a plan's hit has its cost shares as they are stored", async () => {
+  const request = compileSearch(new Compilation({ all: true }), { query: isPlan, size: 1 }, timeoutMs, true);
+  const [hit] = (await searchDocuments(withPlanHits, request, undefined, signal)).hits.hits;
+  expect(hit._source.planCostShares).toEqual(
+    plans.find(({ objectId }) => objectId === hit._id).planCostShares,
+  );
+});

@@ -27,8 +27,10 @@ const nameCharacters = 1_000;
 const nameBytes = 4 * nameCharacters;
 /** All other fields of a document together, which are ids, labels and numbers. */
 const otherBytes = 3_000;
-/** The field of `plan-hits.ts` has a name and all other fields, in base64. */
-const planHitBytes = Math.ceil(((nameBytes + otherBytes) * 4) / 3);
+/** A plan's cost shares with ten tiers. */
+const costShareBytes = 5_000;
+/** The field of `plan-hits.ts` has a name, all other fields, and the cost shares, in base64. */
+const planHitBytes = Math.ceil(((nameBytes + otherBytes + costShareBytes) * 4) / 3);
 const sortValueBytes = 300;
 
 /** Returns the maximum size of a hit or an inner hit with these options, in bytes. */
