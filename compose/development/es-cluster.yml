@@ -71,6 +71,6 @@ services:
           views=http://127.0.0.1:5601/api/data_views/data_view
           curl --silent --fail $$views/plans | grep -q '"data_view"' ||
             curl --silent --show-error --fail $$views --header 'kbn-xsrf: true' --header 'content-type: application/json' \
-              --data '{"data_view":{"id":"plans","name":"Plans","title":"planbase-plans","sourceFilters":[{"value":"joinTokens"},{"value":"planHit"}]}}' | grep -q '"data_view"'
+              --data '{"data_view":{"id":"plans","name":"Plans","title":"planbase-plans","sourceFilters":[{"value":"joinTokens"},{"value":"planHit"},{"value":"benefitCopies*"}]}}' | grep -q '"data_view"'
 
 secrets: !reset {}

@@ -12,13 +12,14 @@ import { isInClone, unpackService } from './unpack-service.ts';
 const releases = [
   { commit: '6a2ec5f1', hasTokens: false },
   { commit: '7388d1cb', hasTokens: true },
+  { commit: '7ae2c6ea', hasTokens: true, sortsByPath: true },
 ];
 const waitMs = 120_000;
 const query = { has_child: { type: 'planCostShare', query: { range: { copay: { gte: 1 } } } } };
 
 test.skipIf(!releases.every(({ commit }) => isInClone(commit))).each(releases)(
   'this API and that of $commit find all plans through an upgrade and a rollback',
-  async ({ commit, hasTokens }) => {
+  async ({ commit, hasTokens, sortsByPath }) => {
     const released = makeFolder();
     await unpackService(commit, released);
     const stack = await openStack({ LEASE_MS: '3000' }, released);
@@ -30,14 +31,19 @@ test.skipIf(!releases.every(({ commit }) => isInClone(commit))).each(releases)(
     ]);
     atEnd(() => current.stop());
 
+    const aggs = {
+      benefits: { children: { type: 'benefit' }, aggs: { copay: { stats: { field: 'copay' } } } },
+    };
     const search = async ({ url }, options) =>
-      (await call('POST', '/v1/search', { base: url, body: { query, ...options } })).json();
+      (await call('POST', '/v1/search', { base: url, body: { query, aggs, ...options } })).json();
     const sortByPath = () => search(current, { sort: ['planCostShares.deductible'], size: 1 });
     const stored: string[] = [];
 
     /** Writes another plan, and searches for all. Returns whether the current version used tokens. */
     async function writeAndFind(): Promise<boolean> {
-      const body = planNumber(`n${stored.length}`);
+      const plan = planNumber(`n${stored.length}`);
+      const benefit = { _org: plan._org, objectId: `${plan.objectId}-yoga`, objectType: 'benefit' };
+      const body = { ...plan, benefits: [{ ...benefit, name: 'Yoga', covered: true, copay: 5 }] };
       await call('POST', '/v1/plans', { base: former.url, body });
       stored.push(body.objectId);
       await until(
@@ -61,7 +67,7 @@ test.skipIf(!releases.every(({ commit }) => isInClone(commit))).each(releases)(
     async function expectFormerIndex(): Promise<void> {
       const usesTokens = await writeAndFind();
       if (!hasTokens) expect(usesTokens).toBe(false);
-      expect(await sortByPath()).toMatchObject({ status: 503 });
+      expect(await sortByPath()).toMatchObject(sortsByPath ? { hits: [{ sort: [2000] }] } : { status: 503 });
     }
 
     await writeAndFind();
