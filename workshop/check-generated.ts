@@ -28,6 +28,7 @@ if (hasOldPage)
 
 const checks = [
   ['generator/main.ts', 'generate'],
+  ['workshop/write-search-input.ts'],
   ['workshop/write-commands.ts'],
   ['workshop/write-search-fields.ts'],
 ].map((args) =>

@@ -1,10 +1,11 @@
 /** `bun workshop/write-search-fields.ts [--check]`: writes the manual's table of the paths that searches can use. */
+import { attributesMap } from '../src/es/entries.ts';
 import { tree } from '../src/es/generated/tree.ts';
+import { toCopySort } from '../src/es/joins/benefit-copies.ts';
 import { findOwnAmount } from '../src/es/own-amounts.ts';
-import { nodes, toPath } from '../src/es/paths.ts';
-import { unsearchablePaths } from '../src/es/plan-schema.ts';
-import { type FieldType, readType } from '../src/handlers/search/fields.ts';
-import { checkSearchRequest } from '../src/routes/generated/validators.js';
+import { partsByRelation } from '../src/es/parts.ts';
+import { toPath } from '../src/es/paths.ts';
+import { type FieldType, fixedPaths, mapPaths, resolvePath } from '../src/handlers/search/resolve-path.ts';
 import { writeOrCheck } from './stale-files.ts';
 
 const typeNames: Readonly<Record<FieldType, string>> = {
@@ -17,34 +18,42 @@ const typeNames: Readonly<Record<FieldType, string>> = {
   boolean: 'Boolean',
 };
 
-const isValid = (search: object) => checkSearchRequest(search).length === 0;
-
-function toRow(relation: string, field: string): string {
-  const isOnPlan = relation === tree.relation || findOwnAmount(field) !== undefined;
-  const uses = [isOnPlan && isValid({ sort: [field] }), isValid({ aggs: { groups: { terms: { field } } } })];
-  return `| \`${field}\` | ${typeNames[readType(field)]} | ${uses.map((can) => (can ? 'Yes' : 'No')).join(' | ')} |`;
+/** Whether a name is the whole path of a value in a plan's JSON, and not one of its short forms. */
+function isWholePath(name: string): boolean {
+  const { relation, holders, isObject } = resolvePath(name);
+  if (isObject || ['_id', 'planId', 'relation', 'revision', attributesMap, 'issuer.text'].includes(name))
+    return false;
+  return relation === undefined ? holders.includes(tree.relation) : name.startsWith(toPath(relation));
 }
 
-const rows = nodes.flatMap(({ relation, fields }) =>
-  fields
-    .flatMap((field) => [toPath(relation, field), toPath(relation, `${field}.keyword`)])
-    .filter((field) => isValid({ query: { exists: { field } } }))
-    .map((field) => toRow(relation, field)),
+function toRow(name: string): string {
+  const { relation, field, type, entry, isPart } = resolvePath(name);
+  const aggregates = entry !== undefined || type !== 'text';
+  const isNumberOfBenefit = typeNames[type] === 'Number' && toCopySort(relation ?? '', field) !== undefined;
+  const isOnPlan = relation === undefined || findOwnAmount(name) !== undefined || isNumberOfBenefit;
+  const uses = [aggregates && isOnPlan, aggregates, !isPart].map((can) => (can ? 'Yes' : 'No'));
+  return `| \`${name}\` | ${entry === undefined ? typeNames[type] : 'That of each value'} | ${uses.join(' | ')} |`;
+}
+
+const names = [...fixedPaths.keys(), ...[...mapPaths, attributesMap].map((map) => `${map}.NAME`)];
+const onlyStored = [...partsByRelation].flatMap(([relation, { unindexed }]) =>
+  unindexed.map((path) => toPath(relation, path)),
 );
 
 const page = `# Search fields
 <!-- Generated from openapi.yaml by \`npm run generate\`. -->
-You can [search](../store/search.md#query-dsl) by each of these paths. Every object also has \`_id\`, \`planId\`, \`relation\`, and \`revision\`.
+You can [search](../store/search.md#query-dsl) by each of these paths below \`/v1/elastic\`. \`POST /v1/search\` has only those that the last column marks. It compares attributes only as texts, and sorts plans neither by them nor by benefits. There, every object also has \`_id\`, \`planId\`, \`relation\`, and \`revision\`.
 
-| Path | Type | Sorts plans | Aggregates |
-|---|---|---|---|
-${rows.join('\n')}
-| \`attributes.NAME\` | Exact text | No | With \`terms\` |
+\`premiums.counties\` includes the counties of which a premium covers only some ZIP codes.
+
+| Path | Type | Sorts plans | Aggregates | Also in \`/v1/search\` |
+|---|---|---|---|---|
+${names.filter(isWholePath).map(toRow).join('\n')}
 
 ## What cannot be searched
 These are stored, but not indexed. \`GET /v1/plans\` can filter by premium.
 
-${unsearchablePaths.map((path) => `- \`${path}\``).join('\n')}
+${onlyStored.map((path) => `- \`${path}\``).join('\n')}
 `;
 
 await writeOrCheck('docs/reference/search-fields.md', page);

@@ -28,14 +28,19 @@ export async function emitValidators(model: Model, names: Names, source: Source)
     exported[name] = name;
     if (use.schema.$ref === undefined) compile(source, use.path, () => ajv.getSchema(name));
   });
-  // Descriptions of patterns for error messages.
+  const words = listPatternWords([model.schemas, ...names.uses.values().map((use) => use.schema)]);
+  return `${banner}${await bundle(ajv, exported, words)}`;
+}
+
+/** Returns the descriptions of all patterns in these schemas, for error messages. */
+export function listPatternWords(schemas: unknown): Record<string, string> {
   const words: Record<string, string> = {};
-  JSON.stringify([model.schemas, ...names.uses.values().map((use) => use.schema)], (_key, value: unknown) => {
+  JSON.stringify(schemas, (_key, value: unknown) => {
     if (isObject(value) && typeof value['x-pattern-words'] === 'string')
       words[String(value.pattern)] = value['x-pattern-words'];
     return value;
   });
-  return `${banner}${await bundle(ajv, exported, words)}`;
+  return words;
 }
 
 /** Calls `run` and reports the error of Ajv, if it has one. */

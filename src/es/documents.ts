@@ -1,4 +1,4 @@
-import { type FieldValue, type IndexedNode, listNodes } from '../plan/document/tree.ts';
+import { type FieldValue, forEachNode, type IndexedNode, listNodes } from '../plan/document/tree.ts';
 import { hasUnknownCopay } from '../plan/own-copay.ts';
 import type { Plan } from '../plan/types.ts';
 import { longTexts } from './cost/hit-size.ts';
@@ -6,7 +6,8 @@ import { tree } from './generated/tree.ts';
 import { copyBenefits } from './joins/benefit-copies.ts';
 import { listTokens } from './joins/tokens.ts';
 import { copyOwnAmounts } from './own-amounts.ts';
-import { listPlaces } from './places.ts';
+import { toPartFields } from './parts.ts';
+import { listPlaces, withPartialCounties } from './places.ts';
 import { encodePlanHit } from './plan-hits.ts';
 import { toWordFields } from './words.ts';
 
@@ -55,11 +56,14 @@ export function planDocuments({ plan, revision, body, bucket, checksum }: PlanAt
   const known = hasUnknownCopay(parsed) ? { ...parsed, planCostShares: knownShares } : parsed;
   const nodes = listNodes(tree, known);
   const { tokens, repeatsCode } = listTokens(nodes);
-  return nodes.map(({ id, relation, parentId, fields }) => ({
+  const objects: Readonly<Record<string, unknown>>[] = [];
+  forEachNode(tree, withPartialCounties(parsed), (_id, object) => objects.push(object));
+  return nodes.map(({ id, relation, parentId, fields }, index) => ({
     id,
     source: {
       ...fields,
       ...repairTexts(fields),
+      ...toPartFields(relation, objects[index] ?? {}),
       ...(parentId === undefined && own),
       relation: parentId === undefined ? relation : { name: relation, parent: parentId },
       planId: plan,

@@ -9,6 +9,7 @@ import { ensureIndex } from './indices.ts';
 import { copiesMapping } from './joins/benefit-copies.ts';
 import { tokensMapping } from './joins/tokens.ts';
 import { ownAmountsMapping } from './own-amounts.ts';
+import { partsMapping } from './parts.ts';
 import { placesMapping } from './places.ts';
 import { planHitMapping } from './plan-hits.ts';
 import { wordsMapping } from './words.ts';
@@ -40,6 +41,7 @@ export const properties = {
   hasNestedValues: { type: 'boolean', doc_values: false },
   ...ownAmountsMapping,
   ...planHitMapping,
+  ...partsMapping,
   /** `NAME:VALUE` of each attribute of a plan: the names are free, and the mapping is strict. */
   attributes: { type: 'keyword' },
   premiums: placesMapping,

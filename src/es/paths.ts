@@ -1,7 +1,9 @@
 /** A path names an object or a field as a plan's JSON does, such as `linkedPlanServices.linkedService.name`. */
+
 import type { TreeChild, TreeNode } from '../plan/document/tree.ts';
 import { paths } from './generated/mapping.ts';
 import { tree } from './generated/tree.ts';
+import { nestedRelations, partsByRelation } from './parts.ts';
 
 /** The way from one relation to another: the children to leave, and then those to enter. */
 export interface Route {
@@ -9,19 +11,33 @@ export interface Route {
   readonly down: readonly TreeChild[];
 }
 
+/** For paths, a list in a part, such as `otherTiers`, is one more child. */
+const listNested = (owner: string): TreeChild[] =>
+  (partsByRelation.get(owner)?.lists ?? []).map(({ property, relation }) => ({
+    property,
+    list: true,
+    node: { relation, id: tree.id, fields: [], children: [] },
+  }));
+
 const listSteps = (node: TreeNode, steps: readonly TreeChild[]): [string, readonly TreeChild[]][] => [
   [node.relation, steps],
-  ...node.children.flatMap((child) => listSteps(child.node, [...steps, child])),
+  ...[...node.children, ...listNested(node.relation)].flatMap((child) =>
+    listSteps(child.node, [...steps, child]),
+  ),
 ];
 
 /** The steps from the plan to each relation. */
 const stepsByRelation = new Map(listSteps(tree, []));
 const relationsByPath = new Map<string, string>(Object.entries(paths));
+for (const [path, owner] of [['', tree.relation] as const, ...relationsByPath]) {
+  for (const { property, node } of listNested(owner))
+    relationsByPath.set(path === '' ? property : `${path}.${property}`, node.relation);
+}
 
-/** The plan, and every kind of object in it. */
-export const nodes: readonly TreeNode[] = [...stepsByRelation.values()].map(
-  (steps) => steps.at(-1)?.node ?? tree,
-);
+/** The plan, and every kind of object in it that has an ID. */
+export const nodes: readonly TreeNode[] = [...stepsByRelation.values()]
+  .map((steps) => steps.at(-1)?.node ?? tree)
+  .filter(({ relation }) => !nestedRelations.includes(relation));
 
 /** Returns the whole path of a relation's objects, or of one of their fields. The path of the plan itself is empty. */
 export function toPath(relation: string, field?: string): string {

@@ -17,6 +17,15 @@ export function listPlaces({ premiums = [] }: Plan): string[] {
   return [...places];
 }
 
+/** Returns a plan whose premiums also list the counties of which they cover only some ZIP codes. */
+export function withPartialCounties(plan: Plan): Plan {
+  const premiums = plan.premiums?.map(({ counties = [], zipCodes = {}, ...premium }) => ({
+    ...premium,
+    counties: [...counties, ...Object.keys(zipCodes)],
+  }));
+  return { ...plan, ...(premiums && { premiums }) };
+}
+
 // An index that is about to be rebuilt may lack the field.
 const nested = (query: Query): Query => ({ nested: { path: 'premiums', query, ignore_unmapped: true } });
 const partOf = (county: string): Query => ({ prefix: { 'premiums.places': `${county}/` } });

@@ -2,12 +2,14 @@
 import type { TreeNode } from '../plan/document/tree.ts';
 import planSchema from './generated/plan.schema.json' with { type: 'json' };
 import { tree } from './generated/tree.ts';
-import { nodes, toPath } from './paths.ts';
 
 /** The keywords of JSON Schema that searches read. */
 export interface Schema {
   readonly $ref?: string;
   readonly properties?: Readonly<Record<string, Schema>>;
+  readonly type?: string;
+  readonly propertyNames?: Schema;
+  readonly additionalProperties?: Schema | boolean;
   readonly items?: Schema;
   readonly const?: unknown;
   readonly enum?: readonly unknown[];
@@ -21,11 +23,17 @@ export interface Schema {
 // Every definition is a schema, but some have none of the keywords above.
 const definitions = planSchema.$defs as Readonly<Record<string, Schema>>;
 
-const resolve = (schema: Schema = {}): Schema =>
+export const resolve = (schema: Schema = {}): Schema =>
   schema.$ref === undefined ? schema : resolve(definitions[schema.$ref.replace('#/$defs/', '')]);
 
+export const isDay = (schema: Schema): boolean => schema === definitions['Day'];
+
+/** Lists the properties of an object's schema. */
+export const listMembers = ({ properties = {} }: Schema): [string, Schema][] =>
+  Object.entries(properties).map(([name, each]) => [name, resolve(each)]);
+
 function listProperties(node: TreeNode, schema: Schema): [string, ReadonlyMap<string, Schema>][] {
-  const own = new Map(Object.entries(schema.properties ?? {}).map(([name, each]) => [name, resolve(each)]));
+  const own = new Map(listMembers(schema));
   const below = node.children.flatMap(({ property, list, node: child }) =>
     listProperties(child, resolve(list ? own.get(property)?.items : own.get(property))),
   );
@@ -39,13 +47,20 @@ export const findSchema = (relation: string, property: string): Schema | undefin
 
 /** Returns the relations whose objects have this `objectType`. Cost shares have two. */
 export const listRelationsOfType = (type: unknown): string[] =>
-  nodes
-    .map(({ relation }) => relation)
-    .filter((relation) => findSchema(relation, 'objectType')?.const === type);
+  [...propertiesByRelation.keys()].filter((relation) => findSchema(relation, 'objectType')?.const === type);
 
-/** The paths of the properties that are stored, but cannot be searched. */
-export const unsearchablePaths: readonly string[] = nodes.flatMap(({ relation, fields, children }) => {
-  const searchable = [...fields, ...children.map(({ property }) => property), 'attributes'];
-  const stored = [...(propertiesByRelation.get(relation)?.keys() ?? [])];
-  return stored.filter((name) => !searchable.includes(name)).map((name) => toPath(relation, name));
-});
+/** Lists the properties of a relation's objects that have no `x-index`. */
+export function listUnannotated({ relation, fields, children }: TreeNode): [string, Schema][] {
+  const annotated = [...fields, ...children.map(({ property }) => property)];
+  return [...(propertiesByRelation.get(relation) ?? [])].filter(([name]) => !annotated.includes(name));
+}
+
+const listUnsearchable = (node: TreeNode): string[] => [
+  ...listUnannotated(node).flatMap(([name]) => (name === 'attributes' ? [] : [name])),
+  ...node.children.flatMap((child) =>
+    listUnsearchable(child.node).map((path) => `${child.property}.${path}`),
+  ),
+];
+
+/** The paths of the properties that are stored, but that `POST /v1/search` cannot search. */
+export const unsearchablePaths: readonly string[] = listUnsearchable(tree);

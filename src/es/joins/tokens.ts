@@ -91,7 +91,7 @@ function encode(value: FieldValue): string {
 const bits = Buffer.alloc(8);
 
 /** Returns a number's bits in hexadecimal, changed so that the texts sort like the numbers. */
-function toSortable(value: number): string {
+export function toSortable(value: number): string {
   // The sign bit is set for zero and above. Below zero, all bits are inverted, so that larger magnitudes come first.
   bits.writeDoubleBE(-Math.abs(value));
   if (value < 0) bits.writeBigInt64BE(~bits.readBigInt64BE());

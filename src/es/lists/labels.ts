@@ -10,7 +10,7 @@ export type Label = (typeof labels)[number];
 /** The maximum length of labels. Elasticsearch cannot ignore the case of a thousand letters. */
 const maxFolded = 255;
 
-const ignoresCase = (value: string) => value.length <= maxFolded && isCheapPattern(value);
+export const ignoresCase = (value: string) => value.length <= maxFolded && isCheapPattern(value);
 
 const listAccepted = (field: string, wanted: string): string[] =>
   field === 'metalLevel' && toKey(wanted) === 'bronze' ? [wanted, 'Expanded Bronze'] : [wanted];

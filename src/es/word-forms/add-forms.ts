@@ -2,9 +2,11 @@
  * Lets the texts of a search match in their other forms, too (see `forms.ts`). This happens just before the search is
  * sent, so it serves lists and suggestions as well, and the limits of a request count only what its client wrote.
  */
+
 import type { estypes } from '@elastic/elasticsearch';
 import type { Query } from '../client.ts';
 import { countTerms } from '../cost/phrases.ts';
+import { toEntryField } from '../entries.ts';
 import { properties } from '../generated/mapping.ts';
 import { applyTable, type ClauseTable, type TextKind } from '../kinds.ts';
 import { mapLeaves } from '../map-leaves.ts';
@@ -17,6 +19,7 @@ export const maxAddedTerms = 500;
 const textFields: ReadonlySet<string> = new Set([
   ...Object.entries(properties).flatMap(([name, { type }]) => (type === 'text' ? [name] : [])),
   'issuer.text',
+  toEntryField('words'),
 ]);
 
 /** The options of a `match` or a `match_phrase`, as searches and lists compile them. */

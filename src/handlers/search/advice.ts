@@ -11,9 +11,11 @@ import { type Part, splitBool } from './clause-parts.ts';
 import { type Advice, member, type Schemas } from './compilation.ts';
 import { listFields, listParents, toRelation, toRelationWithin } from './fields.ts';
 import { describeImpossibleValue, findContradiction } from './impossible-values.ts';
+import type { SearchInput } from './input.ts';
 import { type Clause, type LeafKind, readAggregation, readClause } from './kinds.ts';
 import { findInnerRelation, findTarget } from './path-aggregations.ts';
 import { findSelected, intersect, listHolders, listPossible, type Relations } from './possible-relations.ts';
+import { findPath } from './resolve-path.ts';
 import { listNamedSource, readCriterion } from './result-options.ts';
 
 /** The objects that a part of a search is about. */
@@ -29,12 +31,14 @@ interface Scope {
 const maxTexts = 3;
 
 /** @param hits the relations that can be hits, whatever the query is */
-export function listAdvice(request: Schemas['SearchRequest'], hits: Relations, omitted: Relations): Advice[] {
-  const { query = { match_all: {} }, aggs = {} } = request;
+export function listAdvice(request: SearchInput, hits: Relations, omitted: Relations): Advice[] {
+  const { query = { match_all: {} }, post_filter, sort = [], aggs = {} } = request;
   const scope = { relations: hits, start: tree.relation, omitted };
   const found = narrow(scope, listPossible(query, scope.start));
   return [
     ...checkClause({ clause: query, at: '/query' }, scope),
+    ...(post_filter ? checkClause({ clause: post_filter, at: '/post_filter' }, scope) : []),
+    ...sort.flatMap(checkSortFilter),
     ...checkSortAndSource(request, '', found),
     ...checkAggregations(aggs, '/aggs', found),
   ];
@@ -120,6 +124,15 @@ function checkJoin(clause: Clause, at: string, { start }: Scope): Advice[] {
   if (kind === 'has_parent') return check(options, toRelation(options.parent_type));
   kind satisfies LeafKind | 'bool';
   return [];
+}
+
+function checkSortFilter(criterion: Schemas['SearchSort'][number], index: number): Advice[] {
+  const [name, { filter }] = readCriterion(criterion);
+  if (filter === undefined) return [];
+  return checkClause(
+    { clause: filter, at: `/sort/${index}/${name}/filter` },
+    enter(splitPath(name).relation ?? tree.relation),
+  );
 }
 
 /** Checks the options of hits or inner hits. */
@@ -212,6 +225,8 @@ function findRemedy(scope: Scope, possible: Relations, { fields = [], child, isS
   const [first] = inside;
   if (first === undefined && scope.start === tree.relation)
     return "to find plans, write every field as its path in the plan's JSON, such as benefits.code. In a join, name the property, such as planserviceCostShares";
+  const ownPath = toPath(scope.start, fields[0] ?? '');
+  if (first === undefined && findPath(ownPath)?.isPart) return `write ${ownPath}`;
   if (first === undefined)
     return 'move it out of its join, or go up with has_parent in a query, or with reverse_nested or parent in an aggregation';
   const paths = fields.flatMap((field) =>

@@ -43,6 +43,6 @@ export function listValues(clause: Clause): unknown[] {
   const [given = []] = Object.values(readClause(clause).options);
   if (typeof given !== 'object' || Array.isArray(given)) return [given].flat();
   // The contract's schema: an object with options.
-  const { value, query, fuzziness } = given as Readonly<Record<string, unknown>>;
-  return fuzziness === undefined ? [value ?? query] : [];
+  const { value, query, fuzziness, case_insensitive } = given as Readonly<Record<string, unknown>>;
+  return fuzziness === undefined && case_insensitive !== true ? [value ?? query] : [];
 }

@@ -1,29 +1,14 @@
 import { joinField, properties, relations } from '../../es/generated/mapping.ts';
 import { tree } from '../../es/generated/tree.ts';
 import { properties as indexed } from '../../es/generation.ts';
-import { findRoute, isWithin, splitPath } from '../../es/paths.ts';
+import { findRoute, isWithin } from '../../es/paths.ts';
 import { listRelationsOfType } from '../../es/plan-schema.ts';
 import type { TreeNode } from '../../plan/document/tree.ts';
 import { findTraits } from './kinds.ts';
+import { type FieldType, findPath, resolvePath } from './resolve-path.ts';
 
-/** How the values of a field are compared. */
-export type FieldType = 'keyword' | 'text' | 'double' | 'integer' | 'long' | 'date' | 'boolean';
-
-interface Definition {
-  readonly type: string;
-  readonly fields?: Readonly<Record<string, Definition>>;
-}
-
-/** Fields that are not annotated in the contract. */
-const own: readonly (readonly [string, FieldType])[] = [
-  ['_id', 'keyword'],
-  ['attributes', 'keyword'],
-  ['planId', 'keyword'],
-  ['relation', 'keyword'],
-  ['revision', 'long'],
-];
-
-const types: ReadonlyMap<string, FieldType> = new Map([...own, ...mappedTypes()]);
+// Earlier releases export it from this module.
+export type { FieldType };
 
 /** Relations by their names and by the properties that hold them. */
 const relationNames: ReadonlyMap<string, string> = new Map([
@@ -80,10 +65,12 @@ export function toIndexed(name: string): { readonly field: string; readonly pref
 }
 
 /** Returns the type of a field or a path that the contract allows. */
-export function readType(field: string): FieldType {
-  const type = types.get(field) ?? types.get(splitPath(toIndexed(field).field).field);
-  if (type === undefined) throw new Error(`the index has no field ${field}`);
-  return type;
+export const readType = (field: string): FieldType => resolvePath(field).type;
+
+/** Returns the type of any name that a client has written: `any` for a name in a map, and undefined if it is unknown. */
+export function findType(name: string): FieldType | 'any' | undefined {
+  const path = findPath(name);
+  return path?.entry === undefined ? path?.type : 'any';
 }
 
 /** Returns the relations that a name stands for. It may be that of a relation, of its property, or an `objectType`. */
@@ -116,17 +103,6 @@ export function listFields(clause: object): string[] {
   if (fieldsIn === undefined) return [];
   const [options] = Object.values(clause);
   return fieldsIn === 'key' ? Object.keys(options) : [options[fieldsIn] ?? []].flat();
-}
-
-function mappedTypes(): [string, FieldType][] {
-  const collect = (name: string, { type, fields = {} }: Definition): [string, FieldType][] => [
-    // The generator accepts no other types.
-    [name, type as FieldType],
-    ...Object.entries(fields).flatMap(([sub, definition]) => collect(`${name}.${sub}`, definition)),
-  ];
-  return Object.entries<Definition>(properties)
-    .filter(([, { type }]) => type !== 'join')
-    .flatMap(([name, definition]) => collect(name, definition));
 }
 
 function aliasesIn({ children }: TreeNode): [string, string][] {

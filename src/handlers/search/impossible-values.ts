@@ -1,12 +1,14 @@
 /** Finds the clauses that ask for a value which no plan can have. The texts never repeat a value of the request. */
 
-import { findRoute, splitPath } from '../../es/paths.ts';
-import { findSchema, type Schema } from '../../es/plan-schema.ts';
+import { readNumber } from '../../es/entries.ts';
+import { findRoute } from '../../es/paths.ts';
+import type { Schema } from '../../es/plan-schema.ts';
 import { listValues, type Part } from './clause-parts.ts';
 import type { Schemas } from './compilation.ts';
 import { toIso } from './days.ts';
-import { listFields, listRelationsWith, readType } from './fields.ts';
+import { listFields } from './fields.ts';
 import type { Clause } from './kinds.ts';
+import { resolvePath } from './resolve-path.ts';
 
 type Bounds = Readonly<Partial<Record<'gt' | 'gte' | 'lt' | 'lte', number | string>>>;
 
@@ -14,16 +16,13 @@ type Bounds = Readonly<Partial<Record<'gt' | 'gte' | 'lt' | 'lte', number | stri
 export function describeImpossibleValue(clause: Clause): string | undefined {
   const [name] = listFields(clause);
   if (name === undefined) return undefined;
-  const type = readType(name);
-  if (type === 'text') {
+  const { type, schemas, entry } = resolvePath(name);
+  if (type === 'text' && entry === undefined) {
     const [wildcard] = Object.values(clause.wildcard ?? {});
     const [fuzzy] = Object.values(clause.fuzzy ?? {});
     if (wildcard !== undefined) return describeWildcard(wildcard);
     return fuzzy === undefined ? undefined : describeFuzzy(fuzzy);
   }
-  const { relation, field } = splitPath(name);
-  const relations = relation === undefined ? listRelationsWith(field) : [relation];
-  const schemas = relations.map((each) => findSchema(each, field) ?? {});
   const [bounds] = Object.values<Bounds>(clause.range ?? {});
   if (bounds !== undefined) return describeRange(name, bounds, schemas);
   const values = listValues(clause);
@@ -49,10 +48,11 @@ export function findContradiction(required: readonly Part[], start: string): Par
   });
 }
 
-/** Texts and `attributes` have several values, and dates and relations have several spellings of one. */
+/** Texts and lists have several values, and dates and relations have several spellings of one. */
 function hasOneExactValue(name: string, start: string): boolean {
-  if (['text', 'date'].includes(readType(name)) || ['attributes', 'relation'].includes(name)) return false;
-  return !findRoute(start, splitPath(name).relation ?? start).down.some(({ list }) => list);
+  const { type, isList, relation = start } = resolvePath(name);
+  if (type === 'text' || type === 'date' || isList || name === 'relation') return false;
+  return !findRoute(start, relation).down.some(({ list }) => list);
 }
 
 /** Unlike the text of a `match`, a pattern is compared as it is with each indexed word. */
@@ -75,7 +75,7 @@ function describeFuzzy(given: Schemas['FuzzyText']): string | undefined {
 }
 
 function describeRange(name: string, bounds: Bounds, schemas: readonly Schema[]): string | undefined {
-  const toNumber = (bound: number | string) => (typeof bound === 'number' ? bound : Date.parse(toIso(bound)));
+  const toNumber = (bound: number | string) => readNumber(bound) ?? Date.parse(toIso(String(bound)));
   const lower = toNumber(bounds.gt ?? bounds.gte ?? -Infinity);
   const upper = toNumber(bounds.lt ?? bounds.lte ?? Infinity);
   const excludesBound = (bounds.gt ?? bounds.lt) !== undefined;

@@ -1,5 +1,6 @@
 import type { QueryInnerHits } from '../../es/client.ts';
 import { measureHit } from '../../es/cost/hit-size.ts';
+import { nestedRelations } from '../../es/parts.ts';
 import type { TreeChild } from '../../plan/document/tree.ts';
 import { type Compilation, member, type Schemas } from './compilation.ts';
 import { checkHitOptions, compileFetch, compileHighlight, compileSortOf } from './result-options.ts';
@@ -73,6 +74,10 @@ export function compileNestedHits(
 ): QueryInnerHits[] {
   if (given === undefined) return [];
   const at = member(place.at, 'inner_hits');
+  if (steps.some(({ node }) => nestedRelations.includes(node.relation))) {
+    compilation.fault(at, `is not supported for ${path}; read them in the _source of the hit`);
+    return [];
+  }
   if (steps.length > 1 && given.sort !== undefined)
     compilation.fault(member(at, 'sort'), 'is not supported for a path of several steps; leave it out');
   if (steps.slice(1).some(({ list }) => list))

@@ -2,7 +2,7 @@ import type { Query } from '../../es/client.ts';
 import { type Compilation, member, type Schemas } from './compilation.ts';
 import { toIso } from './days.ts';
 import { readType, toIndexed } from './fields.ts';
-import { toFuzzy, toFuzzyMatch, toWildcard } from './patterns.ts';
+import { readCase, toFuzzy, toFuzzyMatch, toWildcard } from './patterns.ts';
 
 /*
  * Clauses without inner clauses. Each is rebuilt from known members of the request, so nothing else can reach
@@ -13,6 +13,7 @@ type Value = string | number | boolean;
 type Options = {
   readonly [name: string]: unknown;
   readonly boost?: number;
+  readonly case_insensitive?: boolean;
   readonly fuzziness?: Schemas['Fuzziness'];
 };
 
@@ -109,7 +110,15 @@ export function compilePrefix(compilation: Compilation, clause: Schemas['PrefixC
   const maxBytes = maxPrefixBytes - prefix.length;
   if (Buffer.byteLength(String(value)) > maxBytes)
     compilation.fault(member(at, name), `must be at most ${maxBytes} bytes in UTF-8`);
-  return { prefix: { [field]: { value: prefix + value, ...readBoost(options) } } };
+  return {
+    prefix: {
+      [field]: {
+        value: prefix + value,
+        ...readCase(compilation, name, value, options, member(at, name)),
+        ...readBoost(options),
+      },
+    },
+  };
 }
 
 export function compileWildcard(
@@ -161,7 +170,15 @@ export function readBoost({ boost }: { readonly boost?: number | undefined }): {
 
 function toTerm(compilation: Compilation, field: string, given: Value, options: Options, at: string): Query {
   const value = toIndexedValue(compilation, field, given, at);
-  return { term: { [toIndexed(field).field]: { value, ...readBoost(options) } } };
+  return {
+    term: {
+      [toIndexed(field).field]: {
+        value,
+        ...readCase(compilation, field, given, options, at),
+        ...readBoost(options),
+      },
+    },
+  };
 }
 
 /** Checks an exact value, and returns it as the index has it. */

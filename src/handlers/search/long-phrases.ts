@@ -4,19 +4,23 @@
  */
 
 import { longTexts } from '../../es/cost/hit-size.ts';
-import { splitPath } from '../../es/paths.ts';
 import type { Compilation, Schemas } from './compilation.ts';
 import { listFields } from './fields.ts';
 import type { Clause } from './kinds.ts';
+import { resolvePath } from './resolve-path.ts';
 
 /** Limits the phrases that are searched for in a benefit's notes and exclusions. Adds faults to `compilation`. */
 export function limitLongPhrases(compilation: Compilation, clause: Clause, at: string): void {
   const phrase = readPhrase(clause);
   if (phrase === undefined) return;
-  const fields = listFields(clause).filter((name) => longTexts.includes(splitPath(name).field));
+  // A list of texts in a map can be even longer than a note.
+  const fields = listFields(clause)
+    .map(resolvePath)
+    .filter(({ field, entry }) => longTexts.includes(field) || entry !== undefined);
   compilation.use('phraseCharacters', at, phrase.query.length * fields.length);
+  const names = fields[0]?.entry ?? 'notes or exclusions';
   if (fields.length > 0 && (phrase.slop ?? 0) > 0)
-    compilation.fault(at, 'cannot have slop in notes or exclusions; use match with the operator "and"');
+    compilation.fault(at, `cannot have slop in ${names}; use match with the operator "and"`);
 }
 
 function readPhrase({ match_phrase = {}, multi_match }: Clause): Schemas['MatchPhraseOptions'] | undefined {

@@ -3,10 +3,12 @@
 import type { Aggregation } from '../../es/client.ts';
 import { tree } from '../../es/generated/tree.ts';
 import { findOwnAmount } from '../../es/own-amounts.ts';
+import { nestedRelations } from '../../es/parts.ts';
 import { findRoute, splitPath, toPath } from '../../es/paths.ts';
 import type { Compilation } from './compilation.ts';
 import { listParents, toRelationWithin } from './fields.ts';
 import { type GivenAggregation as Given, readAggregation, type Yielding } from './kinds.ts';
+import { findPath } from './resolve-path.ts';
 
 /** Where the path of an aggregation leads. */
 interface Target {
@@ -35,7 +37,7 @@ export function findTarget(given: Given, from: string | undefined): Target | und
   const move = given.nested ?? given.reverse_nested;
   if (move !== undefined) return { relation: splitPath(move.path ?? '').relation ?? tree.relation };
   const path = readField(given) ?? '';
-  const { relation, field } = splitPath(path);
+  const { relation, field = '' } = findPath(path) ?? {};
   if (relation === undefined) return undefined;
   const copy = relation === from ? undefined : findOwnAmount(path);
   return copy === undefined ? { relation, field } : { relation: tree.relation, field: copy };
@@ -68,7 +70,11 @@ export function listHiddenSteps(
     );
   }
   return [
-    ...up.map(({ node }) => ({ parent: { type: node.relation } })),
-    ...down.map(({ node }) => ({ children: { type: node.relation } })),
+    ...up.map(({ node: { relation: type } }) =>
+      nestedRelations.includes(type) ? { reverse_nested: {} } : { parent: { type } },
+    ),
+    ...down.map(({ node: { relation: type } }) =>
+      nestedRelations.includes(type) ? { nested: { path: type } } : { children: { type } },
+    ),
   ];
 }

@@ -1,13 +1,19 @@
 /** Turns the paths in a query into joins. A clause on a path means that some object at that path matches it. */
 
-import type { Query } from '../../es/client.ts';
-import { mapBool } from '../../es/joins/read-clauses.ts';
+import type { Query, QueryInnerHits } from '../../es/client.ts';
+import { tree } from '../../es/generated/tree.ts';
 import { hasChild } from '../../es/lists/clauses.ts';
+import { nestedRelations } from '../../es/parts.ts';
 import { findRoute, splitPath, toPath } from '../../es/paths.ts';
 import type { TreeChild } from '../../plan/document/tree.ts';
+import { withBoost } from './boosts.ts';
 import type { Compilation } from './compilation.ts';
+import { chooseScoreMode, inNested, renameFields, type ScoreMode } from './compiled-leaves.ts';
+import { compileEntryLeaf } from './entry-queries.ts';
 import { listFields } from './fields.ts';
-import { type Clause, findTraits } from './kinds.ts';
+import type { Clause } from './kinds.ts';
+import { readBoost } from './leaves.ts';
+import { resolvePath } from './resolve-path.ts';
 
 /** Where a path is written. */
 interface PathPlace {
@@ -28,21 +34,35 @@ export function followPaths(
   compileLeaf: (leaf: Clause) => Query,
 ): Query {
   const queries = splitByRelation(leaf).map((part) => {
-    const [field = ''] = listFields(part);
-    const { relation } = splitPath(field);
-    if (relation === undefined) return compileLeaf(part);
-    const steps = listStepsDown(compilation, relation, place);
+    const [written] = listFields(part);
+    if (written === undefined) return compileLeaf(part);
+    const { relation } = resolvePath(written);
+    const steps = relation === undefined ? [] : listStepsDown(compilation, relation, place);
     compilation.use('clauses', place.at, steps.length);
-    const query = withoutPaths(compileLeaf(part));
-    const options = { score_mode: chooseScoreMode(query) };
+    const end = { at: place.at, relation: relation ?? place.relation ?? tree.relation };
+    const query = toIndexedLeaf(compilation, part, compileLeaf(part), end);
     return steps.reduceRight(
-      (inner, { node }) => hasChild(node.relation, compilation.scope(inner), options),
+      (inner, step) => stepDown(compilation, step, inner, { score_mode: chooseScoreMode(query) }),
       query,
     );
   });
   const [first, ...others] = queries;
   if (first !== undefined && others.length === 0) return first;
   return leaf.multi_match?.type === 'most_fields' ? { bool: { should: queries } } : { dis_max: { queries } };
+}
+
+/** Fits a compiled leaf to the documents at the end of its path. */
+function toIndexedLeaf(
+  compilation: Compilation,
+  leaf: Clause,
+  compiled: Query,
+  end: { readonly at: string; readonly relation: string },
+): Query {
+  const { entry, isObject } = resolvePath(listFields(leaf)[0] ?? '');
+  if (entry !== undefined) return compileEntryLeaf(compilation, leaf, compiled, end);
+  // Other objects show that they exist by their ID.
+  if (isObject && nestedRelations.includes(end.relation)) return { match_all: readBoost(leaf.exists ?? {}) };
+  return renameFields(compiled, (written) => resolvePath(written).field);
 }
 
 /** Only a `multi_match` can have fields of several relations. It becomes one clause for each. */
@@ -70,32 +90,20 @@ export function listStepsDown(
   return down;
 }
 
-/** Replaces the paths in a compiled leaf by the fields at their ends. A leaf may have become several alternatives. */
-function withoutPaths(query: Query): Query {
-  const toField = (path: string) => splitPath(path).field;
-  const { bool, dis_max } = query;
-  if (bool) return mapBool(bool, withoutPaths) ?? query;
-  if (dis_max)
-    return { dis_max: { ...dis_max, queries: dis_max.queries.map((each = {}) => withoutPaths(each)) } };
-  const [kind = '', options = {}] = Object.entries(query)[0] ?? [];
-  const { fieldsIn } = findTraits(query) ?? {};
-  if (fieldsIn === 'fields') return { [kind]: { ...options, fields: options.fields.map(toField) } };
-  if (fieldsIn === 'field') return { [kind]: { ...options, field: toField(options.field) } };
-  const byField = Object.entries(options).map(([path, operand]) => [toField(path), operand]);
-  return { [kind]: Object.fromEntries(byField) };
+/** Matches the objects from which one step leads to a match of the query. */
+export function stepDown(
+  compilation: Compilation,
+  { node: { relation } }: TreeChild,
+  query: Query,
+  options: StepOptions,
+): Query {
+  if (!nestedRelations.includes(relation)) return hasChild(relation, compilation.scope(query), options);
+  // Nested documents have no organization, and are reached only from their visible owner.
+  return withBoost(inNested(relation, query, options.score_mode), options.boost);
 }
 
-/** A join passes on its best score only if scores can differ. Without scores, most joins are answered from tokens. */
-export const chooseScoreMode = (query: Query): 'max' | 'none' => (hasScores(query) ? 'max' : 'none');
-
-/** Whether a compiled query scores by words or by a boost. */
-function hasScores(query: Query = {}): boolean {
-  const { bool, has_child, has_parent, dis_max } = query;
-  // The boost is an option either of the clause or of its field.
-  const [options = {}] = Object.values(query);
-  if ([options, ...Object.values(options)].some(({ boost = 1 }) => boost !== 1)) return true;
-  if (bool) return [bool.must, bool.should].flat().some((clause) => hasScores(clause));
-  if (has_child) return has_child.score_mode !== 'none';
-  if (has_parent) return has_parent.score === true;
-  return dis_max !== undefined || findTraits(query)?.countsWords === true;
+interface StepOptions {
+  readonly score_mode: ScoreMode;
+  readonly boost?: number;
+  readonly inner_hits?: QueryInnerHits;
 }

@@ -1,6 +1,8 @@
 /** Clauses that compare a pattern with the index's dictionary, which all organizations share. */
+
 import type { Query } from '../../es/client.ts';
 import { isCheapPattern, maxNonAscii, withoutAccents } from '../../es/lists/clauses.ts';
+import { ignoresCase } from '../../es/lists/labels.ts';
 import { type Compilation, type Schemas, searchBounds } from './compilation.ts';
 import { readType, toIndexed } from './fields.ts';
 
@@ -41,12 +43,12 @@ export function toFuzzy(
   checkPattern(compilation, value, at);
   const { field, prefix } = toIndexed(name);
   // An attribute's name must be exact, and does not count toward the length.
-  const auto = `AUTO:${prefix.length + 3},${prefix.length + 6}`;
+  const lengths = readAutoLengths(compilation, fuzziness, at)?.map((length) => prefix.length + length);
   return {
     fuzzy: {
       [field]: {
         value: prefix + value,
-        fuzziness: `${fuzziness}`.toUpperCase() === 'AUTO' ? auto : fuzziness,
+        fuzziness: lengths === undefined ? fuzziness : `AUTO:${lengths.join()}`,
         prefix_length: prefix.length + prefix_length,
         transpositions,
         rewrite,
@@ -62,12 +64,51 @@ export function toFuzzyMatch(compilation: Compilation, clause: FuzzyMatch, at: s
   const fields = [...new Set(clause.fields)];
   if (type === 'phrase') compilation.fault(at, 'cannot be a fuzzy phrase; remove either fuzziness or type');
   checkPattern(compilation, query, at, fields.length);
+  readAutoLengths(compilation, fuzziness, at);
   const match = { query, fields, type, operator, fuzziness, prefix_length, fuzzy_rewrite: rewrite, boost };
   const texts = fields.filter((field) => readType(field) === 'text');
   if (texts.length === 0 || !/s\b/i.test(query)) return { multi_match: match };
   // The index's analyzer adds the singular of `drgs`, and Elasticsearch never applies fuzziness to a word with two forms.
   const asTyped = { ...match, query: withoutAccents(query), fields: texts, analyzer: 'standard' };
   return { dis_max: { queries: [{ multi_match: match }, { multi_match: asTyped }] } };
+}
+
+/** Returns the lengths from which `AUTO` allows one typo and two; undefined for a fixed number of typos. */
+function readAutoLengths(
+  compilation: Compilation,
+  fuzziness: Schemas['Fuzziness'],
+  at: string,
+): number[] | undefined {
+  const [name, lengths = '3,6'] = `${fuzziness}`.toUpperCase().split(':');
+  if (name !== 'AUTO') return undefined;
+  const [low = 0, high = 0] = lengths.split(',').map(Number);
+  // The cost of a search is estimated for the default.
+  if (low < 3 || high < Math.max(low, 6))
+    compilation.fault(
+      at,
+      'must have a fuzziness of AUTO:3,6, or one with greater lengths, the smaller first',
+    );
+  return [low, high];
+}
+
+/** Returns the option `case_insensitive` of a `term` or a `prefix`, if it is set. */
+export function readCase(
+  compilation: Compilation,
+  name: string,
+  value: unknown,
+  { case_insensitive }: { readonly case_insensitive?: boolean },
+  at: string,
+): { case_insensitive?: true } {
+  if (case_insensitive !== true) return {};
+  const text = String(value);
+  compilation.use('characters', at, text.length);
+  if (name === '_id') compilation.fault(at, 'cannot ignore case; use objectId instead');
+  if (!ignoresCase(text))
+    compilation.fault(
+      at,
+      'is too long, or has too many characters outside of ASCII, to ignore case; remove case_insensitive',
+    );
+  return { case_insensitive };
 }
 
 /** Elasticsearch compiles each pattern on each shard, without a timeout. */

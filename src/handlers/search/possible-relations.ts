@@ -1,7 +1,6 @@
 /** Works out, from a request alone, the relations whose objects could match a clause. */
 
-import { tree } from '../../es/generated/tree.ts';
-import { splitPath, withoutKeyword } from '../../es/paths.ts';
+import { nestedRelations } from '../../es/parts.ts';
 import { listRelationsOfType } from '../../es/plan-schema.ts';
 import { listValues, splitBool } from './clause-parts.ts';
 import {
@@ -10,14 +9,15 @@ import {
   listFields,
   listNamedRelations,
   listParents,
-  listRelationsWith,
-  toIndexed,
   toRelation,
   toRelationWithin,
 } from './fields.ts';
 import { type Clause, type LeafKind, readClause } from './kinds.ts';
+import { findPath } from './resolve-path.ts';
 
 export type Relations = readonly string[];
+
+const anyRelation = [...allRelations, ...nestedRelations];
 
 export const intersect = (some: Relations, others: Relations): Relations =>
   some.filter((relation) => others.includes(relation));
@@ -35,13 +35,12 @@ export function listPossible(clause: Clause, start: string): Relations {
   if (kind === 'parent_id') return listNamedRelations(options.type);
   if (kind === 'bool') {
     const { required, choices, minChoices } = splitBool(options, '');
-    const chosen =
-      minChoices > 0 ? choices.flatMap((part) => listPossible(part.clause, start)) : allRelations;
+    const chosen = minChoices > 0 ? choices.flatMap((part) => listPossible(part.clause, start)) : anyRelation;
     return required.map((part) => listPossible(part.clause, start)).reduce(intersect, chosen);
   }
   kind satisfies LeafKind;
   const fields = listFields(clause);
-  if (fields.length === 0) return allRelations;
+  if (fields.length === 0) return kind === 'ids' ? allRelations : anyRelation;
   return findSelected(clause) ?? fields.flatMap((field) => listHolders(field, start));
 }
 
@@ -56,9 +55,7 @@ export function findSelected(clause: Clause): Relations | undefined {
 
 /** Returns the relations whose objects have a field. A path belongs to the objects at which it starts. */
 export function listHolders(field: string, start: string): Relations {
-  if (splitPath(field).relation !== undefined) return [start];
-  if (toIndexed(field).field === 'attributes') return [tree.relation];
-  const relations = listRelationsWith(withoutKeyword(field));
-  // The index gives every object the fields that the contract does not annotate, such as `planId`.
-  return relations.length > 0 ? relations : allRelations;
+  // Every object has a `_score`.
+  const { relation, holders = allRelations } = findPath(field) ?? {};
+  return relation === undefined ? holders : [start];
 }

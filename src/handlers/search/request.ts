@@ -4,19 +4,15 @@ import type { DocumentSearch } from '../../es/search-documents.ts';
 import { listAdvice } from './advice.ts';
 import { compileAggregations, outermost } from './aggregations.ts';
 import { listSelectedLists } from './ambiguity.ts';
+import { compileSortOfHits } from './benefit-sort.ts';
 import { adviseOnChildren } from './children-advice.ts';
 import { type Compilation, type Schemas, searchBounds } from './compilation.ts';
 import { allRelations } from './fields.ts';
 import { nextStepMark } from './inner-hits.ts';
+import type { SearchInput } from './input.ts';
 import { intersect, listPossible } from './possible-relations.ts';
 import { compileQuery } from './queries.ts';
-import {
-  checkHitOptions,
-  compileFetch,
-  compileHighlight,
-  compileSort,
-  listNamedSource,
-} from './result-options.ts';
+import { checkHitOptions, compileFetch, compileHighlight, listNamedSource } from './result-options.ts';
 
 /** Default number of hits. */
 const defaultSize = 10;
@@ -35,16 +31,20 @@ export function readSize({ size = defaultSize }: Schemas['SearchRequest']): numb
  */
 export function compileSearch(
   compilation: Compilation,
-  request: Schemas['SearchRequest'],
+  request: SearchInput,
   timeoutMs: number,
   isFirstPage: boolean,
 ): DocumentSearch {
-  const { query = { match_all: {} }, from = 0, sort, aggs, highlight, paged, cursor } = request;
+  const { query = { match_all: {} }, post_filter, from = 0, sort, aggs, highlight, paged, cursor } = request;
   const size = readSize(request);
   if (request.allRelations === true) compilation.ask(allRelations);
   const compiled = compileQuery(compilation, query, { at: '/query', depth: 1, noInnerHits: undefined });
+  const postFilter =
+    post_filter &&
+    compileQuery(compilation, post_filter, { at: '/post_filter', depth: 1, noInnerHits: undefined });
   checkHitOptions(compilation, request, '');
-  checkHits(compilation, size, measureHit(request));
+  const sortClauses = compileSortOfHits(compilation, sort);
+  checkHits(compilation, size, measureHit({ ...request, sort: sortClauses }));
   const aggregations =
     aggs &&
     compileAggregations(compilation, aggs, {
@@ -60,10 +60,11 @@ export function compileSearch(
   if (isValid) advise(compilation, request);
   return {
     query: scoped,
+    ...(postFilter !== undefined && { postFilter: compilation.scope(postFilter) }),
     ...(from > 0 && { from }),
     // A paged search asks for one extra hit, which shows whether another page follows.
     size: isPaged && size > 0 ? size + 1 : size,
-    sort: compileSort(sort),
+    sort: sortClauses,
     fetch: compileFetch(request._source),
     needsOnlyPlanHits: isValid && needsOnlyPlanHits(compilation, request),
     ...(aggregations !== undefined && isFirstPage && { aggs: aggregations }),
@@ -86,7 +87,7 @@ function needsOnlyPlanHits(
 }
 
 /** Earlier releases answered a search with misplaced parts, so that only gets advice. With paths, it is refused. */
-function advise(compilation: Compilation, request: Schemas['SearchRequest']): void {
+function advise(compilation: Compilation, request: SearchInput): void {
   const { query = { match_all: {} } } = request;
   const { hitRelations } = compilation;
   // Objects that cannot match the query were not left out.

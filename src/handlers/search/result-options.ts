@@ -1,12 +1,16 @@
 import type { Highlight, SortClause } from '../../es/client.ts';
 import { longTexts } from '../../es/cost/hit-size.ts';
+import { entriesPath, fromKey, hasName, toEntryField, toKey } from '../../es/entries.ts';
 import { tree } from '../../es/generated/tree.ts';
+import { copiedRelation } from '../../es/joins/benefit-copies.ts';
 import { newFields } from '../../es/new-fields.ts';
 import { findOwnAmount, ownAmountsMapping } from '../../es/own-amounts.ts';
-import { splitPath } from '../../es/paths.ts';
 import type { Fetch } from '../../es/search-documents.ts';
+import type { FieldValue } from '../../plan/document/tree.ts';
 import { type Compilation, member, type Schemas } from './compilation.ts';
 import { identityFields, internalFields, readType, sourceFields } from './fields.ts';
+import type { SortInput } from './input.ts';
+import { findPath, resolvePath } from './resolve-path.ts';
 
 /** The last sort field. Its values are unique, so pages and results do not depend on the shard. */
 const tieBreaker = 'objectId';
@@ -37,18 +41,22 @@ export function compileSort(sort: Schemas['SearchSort'] | undefined): SortClause
 /** Like `compileSort`, for paths that start at a relation. */
 export function compileSortOf(start: string, sort: Schemas['SearchSort'] = ['_score']): SortClause[] {
   const clauses = sort.map((criterion) => {
-    const [name, order] = readCriterion(criterion);
-    return toClause(name, findSortField(name, start) ?? name, order);
+    const [name, options] = readCriterion(criterion);
+    return toClause(name, findSortField(name, start) ?? name, options);
   });
   return [...clauses, { [tieBreaker]: { order: 'asc' } }];
 }
 
 /** Returns the field in which a relation's own documents have the value of a field or a path; undefined if in none. */
 function findSortField(name: string, start: string): string | undefined {
-  const { relation = start, field } = splitPath(name);
+  const { relation = start, field = name } = findPath(name) ?? {};
   if (relation === start) return field;
   return start === tree.relation ? findOwnAmount(name) : undefined;
 }
+
+/** Whether a criterion for a search's hits is left to `benefit-sort.ts`. */
+export const sortsByBenefit = ({ isPlanSearch }: Compilation, name: string): boolean =>
+  isPlanSearch && findPath(name)?.relation === copiedRelation;
 
 /**
  * Checks the options of hits or inner hits, and notes the fields that they read.
@@ -64,19 +72,39 @@ export function checkHitOptions(
   checkHighlight(compilation, highlight, at);
   const sortedBy = sort.map((criterion) => readCriterion(criterion)[0]);
   compilation.read([...sortedBy, ...listNamedSource(_source), ...Object.keys(highlight?.fields ?? {})]);
-  for (const [index, name] of sortedBy.entries()) {
-    const path = splitPath(name);
-    if (path.relation === undefined) continue;
-    const field = findSortField(name, compilation.startPath(relation));
-    if (field === undefined) {
-      compilation.fault(
-        `${at}/sort/${index}`,
-        `is not a field of these hits, or an amount of a plan's own. To sort plans by a service, use GET /v1/plans with ` +
-          `service and sort=serviceCopay. Or search {"term":{"relation":"${path.relation}"}} without paths, and sort by ${path.field}`,
-      );
-    } else if (field === findOwnAmount(name)) compilation.newFields.add(name);
-  }
+  for (const [index, criterion] of sort.entries())
+    checkCriterion(compilation, criterion, `${at}/sort/${index}`, relation);
 }
+
+function checkCriterion(
+  compilation: Compilation,
+  criterion: Schemas['SearchSort'][number],
+  at: string,
+  relation: string | undefined,
+): void {
+  const [name, { filter }] = readCriterion(criterion);
+  if (relation === undefined && sortsByBenefit(compilation, name)) return;
+  if (filter !== undefined)
+    compilation.fault(at, 'can have a filter only to sort plans by a benefit; remove it');
+  const path = findPath(name);
+  if (path?.entry !== undefined) {
+    compilation.newestFields.add(name);
+    compilation.entries.push({ at, relation: relation ?? tree.relation, entry: path.entry });
+  }
+  if (path?.relation === undefined) return;
+  const field = findSortField(name, compilation.startPath(relation));
+  if (field === undefined) {
+    const remedy = compilation.isPlanSearch
+      ? 'Sort by one of those, or sort plans by a number of their benefits'
+      : 'To sort plans by a service, use POST /v1/elastic/plans/_search, or GET /v1/plans with service and sort=serviceCopay. ' +
+        `Or search {"term":{"relation":"${path.relation}"}} without paths, and sort by ${path.field}`;
+    compilation.fault(at, `is not a field of these hits, or an amount of a plan's own. ${remedy}`);
+  } else if (field === findOwnAmount(name)) compilation.newFields.add(name);
+}
+
+/** Returns a value as Elasticsearch sorts it, for `search_after`. Only the values in maps differ. */
+export const toSortKey = (name: string, value: FieldValue): FieldValue =>
+  findPath(name)?.entry === undefined ? value : toKey(value);
 
 /**
  * Returns the first `count` sort values, with null for missing ones.
@@ -94,32 +122,36 @@ export function toSortValues(
     const criterion = sort[index];
     if (criterion === undefined) return missingNumbers.has(value) ? null : value;
     const [name] = readCriterion(criterion);
+    if (typeof value === 'string' && findPath(name)?.entry !== undefined) return fromKey(value);
     if (name === '_score' || typeof value !== 'number') return value;
     return Math.abs(value) === missingValues[readType(name)] ? null : value;
   });
 }
 
-/** Returns the field of one criterion of a sort, and its order if it has one. */
-export function readCriterion(
-  criterion: Schemas['SearchSort'][number],
-): [string, Schemas['SortOrder'] | undefined] {
-  if (typeof criterion === 'string') return [criterion, undefined];
+/** Returns the field of one criterion of a sort, and its options. */
+export function readCriterion(criterion: Schemas['SearchSort'][number]): [string, SortInput] {
+  if (typeof criterion === 'string') return [criterion, {}];
   const [entry] = Object.entries(criterion);
   if (entry === undefined) throw new Error('a sort without a field');
-  return entry;
+  const [name, given] = entry;
+  return [name, typeof given === 'string' ? { order: given } : given];
 }
 
 /** @param name the field as the request names it, which may be a path */
-function toClause(name: string, field: string, given: Schemas['SortOrder'] | undefined): SortClause {
-  const order = (typeof given === 'object' ? given.order : given) ?? (field === '_score' ? 'desc' : 'asc');
+function toClause(name: string, field: string, options: SortInput): SortClause {
+  const { order = field === '_score' ? 'desc' : 'asc', missing: where = '_last', mode } = options;
   if (field === '_score') return { _score: { order } };
-  const where = (typeof given === 'object' ? given.missing : undefined) ?? '_last';
-  const type = readType(name);
+  const { type, entry } = resolvePath(name);
+  const common = { order, ...(mode !== undefined && { mode }) };
+  if (entry !== undefined) {
+    const nested = { path: entriesPath, filter: hasName(entry) };
+    return { [toEntryField('keyword')]: { ...common, missing: where, unmapped_type: 'keyword', nested } };
+  }
   const number = missingValues[type];
   const isGreatest = (where === '_last') === (order === 'asc');
   const missing = number === undefined ? where : isGreatest ? number : -number;
   // An older generation may lack the field.
-  return { [field]: { order, missing, unmapped_type: type } };
+  return { [field]: { ...common, missing, unmapped_type: type } };
 }
 
 /** @param at the place of the search or the inner hits that have it */

@@ -1,0 +1,31 @@
+/** Sorts plans by a value of their benefits, on the copies that their own documents have. */
+import type { SortClause } from '../../es/client.ts';
+import { toCopySort } from '../../es/joins/benefit-copies.ts';
+import { type Compilation, member, type Schemas } from './compilation.ts';
+import { compileQuery } from './queries.ts';
+import { resolvePath } from './resolve-path.ts';
+import { compileSort, readCriterion, sortsByBenefit } from './result-options.ts';
+
+/** Like `compileSort`, but criteria may be about benefits. Adds faults to `compilation`. */
+export function compileSortOfHits(
+  compilation: Compilation,
+  sort: Schemas['SearchSort'] | undefined,
+): SortClause[] {
+  return compileSort(sort).map((clause, index) => {
+    const [name, { filter }] = readCriterion(sort?.[index] ?? '_score');
+    if (!sortsByBenefit(compilation, name)) return clause;
+    const { relation = '', field } = resolvePath(name);
+    const at = member(`/sort/${index}`, name);
+    const place = { at: member(at, 'filter'), relation, depth: 1, noInnerHits: 'is not allowed in a sort' };
+    const copy = toCopySort(relation, field, filter && compileQuery(compilation, filter, place));
+    if (copy === undefined) {
+      compilation.fault(
+        at,
+        'can use only the numbers, booleans, and codes of the benefit itself, such as benefits.copay and benefits.code, in term, terms, range, prefix, exists, and bool',
+      );
+      return clause;
+    }
+    compilation.newestFields.add(name);
+    return { [copy.field]: Object.assign({ nested: copy.nested }, clause[name]) };
+  });
+}

@@ -1,0 +1,45 @@
+/** A leaf is compiled as it is written, so that its faults point to the request's own names. This fits it to the index. */
+
+import type { Query } from '../../es/client.ts';
+import type { Schemas } from './compilation.ts';
+import { findTraits } from './kinds.ts';
+
+export type ScoreMode = NonNullable<Schemas['NestedClause']['score_mode']>;
+
+/** Matches the documents that have a matching nested one. It scores like a join. */
+export function inNested(path: string, query: Query, score_mode: ScoreMode): Query {
+  // An empty index of an earlier version lacks the field.
+  const nested = { path, query, score_mode, ignore_unmapped: true };
+  // Without scores, `nested` gives 0, while every other exact clause gives 1.
+  return score_mode === 'none' ? { constant_score: { filter: { nested } } } : { nested };
+}
+
+/** Replaces the names in a compiled leaf. It may have become several alternatives. */
+export function renameFields(query: Query, toField: (written: string) => string): Query {
+  const { dis_max } = query;
+  if (dis_max)
+    return {
+      dis_max: { ...dis_max, queries: dis_max.queries.map((each = {}) => renameFields(each, toField)) },
+    };
+  const [kind = '', options = {}] = Object.entries(query)[0] ?? [];
+  const { fieldsIn } = findTraits(query) ?? {};
+  if (fieldsIn === 'fields') return { [kind]: { ...options, fields: options.fields.map(toField) } };
+  if (fieldsIn === 'field') return { [kind]: { ...options, field: toField(options.field) } };
+  const byField = Object.entries(options).map(([path, operand]) => [toField(path), operand]);
+  return { [kind]: Object.fromEntries(byField) };
+}
+
+/** A join passes on its best score only if scores can differ. Without scores, most joins are answered from tokens. */
+export const chooseScoreMode = (query: Query): 'max' | 'none' => (hasScores(query) ? 'max' : 'none');
+
+/** Whether a compiled query scores by words or by a boost. */
+function hasScores(query: Query = {}): boolean {
+  const { bool, has_child, has_parent, nested, dis_max } = query;
+  // The boost is an option either of the clause or of its field.
+  const [options = {}] = Object.values(query);
+  if ([options, ...Object.values(options)].some(({ boost = 1 }) => boost !== 1)) return true;
+  if (bool) return [bool.must, bool.should].flat().some((clause) => hasScores(clause));
+  if (has_child) return has_child.score_mode !== 'none';
+  if (has_parent) return has_parent.score === true;
+  return (nested ?? dis_max) !== undefined || findTraits(query)?.countsWords === true;
+}

@@ -1,0 +1,58 @@
+/** Moves an aggregation on a name in a map to the entries with that name. */
+import type { Aggregation } from '../../es/client.ts';
+import { entriesPath, hasName, lacksName, type Scale, toEntryField } from '../../es/entries.ts';
+import { tree } from '../../es/generated/tree.ts';
+import { anyOf } from '../../es/lists/clauses.ts';
+import { type Compilation, member } from './compilation.ts';
+import { type GivenAggregation, readAggregation, type Yielding } from './kinds.ts';
+import { type AggregationPlace, readField } from './path-aggregations.ts';
+import { findPath } from './resolve-path.ts';
+
+type KindWithField = Yielding<'metric' | 'sample' | 'buckets'>;
+
+/** The scale on which each aggregation reads values; undefined if it can use all of them. */
+const scales: Record<KindWithField, Scale | undefined> = {
+  terms: undefined,
+  value_count: undefined,
+  cardinality: undefined,
+  min: 'magnitude',
+  max: 'magnitude',
+  stats: 'number',
+  avg: 'number',
+  sum: 'number',
+  percentiles: 'number',
+  range: 'number',
+  histogram: 'number',
+  date_histogram: 'date',
+};
+
+/** Whether an aggregation reads entries. The `terms` of earlier releases on an attribute keeps its own field. */
+export function readsEntries(given: GivenAggregation): boolean {
+  const { entry, isPart } = findPath(readField(given) ?? '') ?? {};
+  const isReleased = !isPart && given.terms !== undefined && given.terms.missing === undefined;
+  return entry !== undefined && !isReleased;
+}
+
+/** Returns the steps from a map's owners to an aggregation's entries, and its field there; undefined if it reads none. */
+export function enterEntries(
+  compilation: Compilation,
+  given: GivenAggregation,
+  { at, relation: from = tree.relation }: AggregationPlace,
+): { readonly steps: Aggregation[]; readonly field: string } | undefined {
+  const written = readField(given) ?? '';
+  const { entry, relation = from } = findPath(written) ?? {};
+  if (entry === undefined) return undefined;
+  // It has a field.
+  const scale = scales[readAggregation(given).kind as KindWithField];
+  compilation.entries.push({ at, relation, entry, scale });
+  if (!readsEntries(given)) return undefined;
+  compilation.newestFields.add(written);
+  const countsMissing = given.terms?.missing !== undefined;
+  if (countsMissing && relation !== tree.relation)
+    compilation.fault(
+      member(at, 'missing'),
+      "is supported only for a plan's own names; count the others with a missing aggregation",
+    );
+  const filter = countsMissing ? anyOf([hasName(entry), lacksName(entry)]) : hasName(entry);
+  return { steps: [{ nested: { path: entriesPath } }, { filter }], field: toEntryField(scale ?? 'keyword') };
+}

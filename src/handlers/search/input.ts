@@ -1,0 +1,38 @@
+/**
+ * The compiler's input is a wider `SearchRequest`, which only the translation in `plan-search/` makes. It is not in the
+ * contract, because released types must not change. `workshop/write-search-input.ts` derives its schema, which also allows
+ * the paths of parts.
+ */
+import type { Schemas } from './compilation.ts';
+import type { Clause } from './kinds.ts';
+
+export { checkSearchInput } from './generated/validators.js';
+
+export type SearchInput = Schemas['SearchRequest'] & {
+  /** Narrows the hits, but not the aggregations. */
+  readonly post_filter?: Clause;
+};
+
+export type BoolInput = Schemas['BoolClause'] & {
+  /** For a `bool` that has only `should`: whether it scores as its best clause, instead of as their sum. */
+  readonly scoresBest?: true;
+  /** With `scoresBest`, the share of the other clauses' scores that is added. */
+  readonly tie_breaker?: number;
+};
+
+export type TermsInput = Schemas['TermsAggregation'] & {
+  /** Orders the buckets by one of their inner metrics. */
+  readonly orderBy?: {
+    readonly name: string;
+    /** For `stats`. */
+    readonly statistic?: 'min' | 'max' | 'avg' | 'sum' | 'count';
+    readonly order: 'asc' | 'desc';
+  };
+};
+
+export type SortInput = Partial<Schemas['SortOrderOptions']> & {
+  /** Which of several values counts. Defaults to the least upward, and to the greatest downward. */
+  readonly mode?: 'min' | 'max';
+  /** Selects the benefits by which a plan is sorted. */
+  readonly filter?: Clause;
+};

@@ -1,0 +1,161 @@
+/** Says, for each field or path that a search can name, where the index has its values and how they compare. */
+import { attributesMap, entriesPath } from '../../es/entries.ts';
+import { paths, properties } from '../../es/generated/mapping.ts';
+import { tree } from '../../es/generated/tree.ts';
+import { type PartValue, partsByRelation } from '../../es/parts.ts';
+import { nodes } from '../../es/paths.ts';
+import { findSchema, type Schema } from '../../es/plan-schema.ts';
+
+/** How the values of a field are compared. */
+export type FieldType = 'keyword' | 'text' | 'double' | 'integer' | 'long' | 'date' | 'boolean';
+
+export interface ResolvedPath {
+  /** The relation to which the path leads; undefined for a name that is read wherever the search is. */
+  readonly relation?: string | undefined;
+  /** The relations whose objects have it. */
+  readonly holders: readonly string[];
+  /** The field in the documents of those objects. */
+  readonly field: string;
+  readonly type: FieldType;
+  /** What the contract allows as its value, for each holder. */
+  readonly schemas: readonly Schema[];
+  /** Whether one object can have several values. */
+  readonly isList?: boolean;
+  /** Whether it names an object, of which a search can only ask whether it exists. */
+  readonly isObject?: boolean;
+  /** Whether it is in a part (see `es/parts.ts`), which an index of 1.4.0 lacks. */
+  readonly isPart?: boolean;
+  /** For a map or a name in one, the name of its entries (see `es/entries.ts`). `type` then applies only to texts. */
+  readonly entry?: string;
+}
+
+interface Definition {
+  readonly type: string;
+  readonly fields?: Readonly<Record<string, Definition>>;
+}
+
+type Named = readonly [name: string, path: ResolvedPath];
+
+const definitions: Readonly<Record<string, Definition>> = {
+  ...properties,
+  issuer: { ...properties.issuer, fields: { text: { type: 'text' } } },
+};
+
+/** Lists an annotated field and its subfields. */
+function listAnnotated(name: string, holders: readonly string[]): Named[] {
+  const list = (field: string, { type, fields = {} }: Definition): Named[] => {
+    const schemas = holders.flatMap((holder) => findSchema(holder, field) ?? []);
+    return [
+      // The generator accepts no other types.
+      [field, { holders, field, type: type as FieldType, schemas }],
+      ...Object.entries(fields).flatMap(([subfield, definition]) => list(`${field}.${subfield}`, definition)),
+    ];
+  };
+  const definition = definitions[name];
+  return definition === undefined ? [] : list(name, definition);
+}
+
+function describeValue(
+  { steps, field, type, schema, isList }: PartValue,
+  holder: string,
+  within = '',
+): Named {
+  const isObject = type === 'object';
+  const path = {
+    holders: [holder],
+    field: within + field,
+    schemas: [schema],
+    isList,
+    isObject,
+    isPart: true,
+  };
+  return [steps.join('.'), { ...path, type: isObject ? 'boolean' : type }];
+}
+
+/** Returns the path of a relation's objects, and those of what is in them. */
+const listBelow = (path: string, relation: string, inner: readonly Named[], isPart = false): Named[] => [
+  [
+    path,
+    { relation, holders: [relation], field: tree.id, type: 'keyword', schemas: [], isObject: true, isPart },
+  ],
+  ...inner.map(([name, each]): Named => [`${path}.${name}`, { relation, ...each }]),
+];
+
+/** @param isBare whether the names are written without a path. A map is then that of whichever object has one. */
+function listParts(owner: string, isBare = false): Named[] {
+  const { values = [], lists = [], maps = [] } = partsByRelation.get(owner) ?? {};
+  const describeMap = (entry: string): Named => {
+    const holders = isBare
+      ? allHolders.filter((each) => partsByRelation.get(each)?.maps.includes(entry))
+      : [owner];
+    return [
+      entry,
+      { holders, field: entriesPath, type: 'text', schemas: [], isObject: true, isPart: true, entry },
+    ];
+  };
+  return [
+    ...values.map((value) => describeValue(value, owner)),
+    ...lists.flatMap(({ property, relation, values: members }) => {
+      const inner = members.map((value) => describeValue(value, relation, `${relation}.`));
+      return listBelow(property, relation, inner, true);
+    }),
+    ...maps.filter((map) => map !== attributesMap).map(describeMap),
+  ];
+}
+
+const allHolders = nodes.map(({ relation }) => relation);
+const ofEveryObject = (field: string, type: FieldType): Named => [
+  field,
+  { holders: allHolders, field, type, schemas: [] },
+];
+
+/** Every field and path, apart from the names in maps. */
+export const fixedPaths: ReadonlyMap<string, ResolvedPath> = new Map([
+  ...['_id', 'planId', 'relation'].map((field) => ofEveryObject(field, 'keyword')),
+  ofEveryObject('revision', 'long'),
+  ...[...new Set(nodes.flatMap(({ fields }) => fields))].flatMap((name) => {
+    const holders = nodes.filter(({ fields }) => fields.includes(name)).map(({ relation }) => relation);
+    return listAnnotated(name, holders);
+  }),
+  [
+    attributesMap,
+    { holders: [tree.relation], field: attributesMap, type: 'keyword', schemas: [], isList: true },
+  ],
+  ...listParts(tree.relation, true),
+  ...Object.entries(paths).flatMap(([path, relation]) => {
+    const { fields = [] } = nodes.find((node) => node.relation === relation) ?? {};
+    const annotated = fields.flatMap((name) => listAnnotated(name, [relation]));
+    return listBelow(path, relation, [...annotated, ...listParts(relation)]);
+  }),
+]);
+
+export const mapPaths = [...fixedPaths].flatMap(([name, { entry }]) => (entry === undefined ? [] : [name]));
+
+/** Matches a name in one of these maps. As in a default mapping, `.keyword` asks for whole texts instead of words. */
+export const toEntryPattern = (maps: readonly string[]): string =>
+  `^(${maps.join('|').replaceAll('.', '\\.')})\\.([A-Za-z][A-Za-z0-9_-]{0,63})(\\.keyword)?$`;
+
+const entryPattern = new RegExp(toEntryPattern([...mapPaths, attributesMap]));
+
+/** Returns undefined if no plan can have such a field. */
+export function findPath(written: string): ResolvedPath | undefined {
+  const fixed = fixedPaths.get(written);
+  if (fixed !== undefined) return fixed;
+  const [, mapPath = '', name, keyword] = entryPattern.exec(written) ?? [];
+  const map = fixedPaths.get(mapPath);
+  if (map === undefined) return undefined;
+  return {
+    ...map,
+    ...(keyword !== undefined && { type: 'keyword' }),
+    entry: `${map.entry ?? mapPath}.${name}`,
+    isList: mapPath !== attributesMap,
+    isObject: false,
+  };
+}
+
+/** Like `findPath`, for a name that the schema has accepted. */
+export function resolvePath(written: string): ResolvedPath {
+  const path = findPath(written);
+  if (path === undefined) throw new Error(`the index has no field ${written}`);
+  return path;
+}
