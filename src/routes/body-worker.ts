@@ -1,6 +1,6 @@
 /** The thread of a `BodyScreen`. It answers each question with a refusal, or with null for a valid body. */
 import { parentPort } from 'node:worker_threads';
-import { addRemedies } from '../handlers/search/remedies.ts';
+import { addRemediesAndReferral } from '../handlers/plan-search/referral.ts';
 import { respellBody } from '../handlers/search/spellings.ts';
 import { judgeBody } from './body-verdict.ts';
 import * as checks from './generated/validators.js';
@@ -14,6 +14,6 @@ export interface Question {
 const byName = { ...checks };
 
 parentPort?.on('message', ({ bytes, check, hint }: Question) => {
-  const verdict = judgeBody(bytes, byName[check], hint, respellBody, addRemedies);
+  const verdict = judgeBody(bytes, byName[check], hint, respellBody, addRemediesAndReferral);
   parentPort?.postMessage('value' in verdict ? null : verdict);
 });

@@ -14,7 +14,18 @@ test.each([
   [term('benefits'), 'is an object'],
   [term('benefits.name'), 'benefits.name.keyword'],
   [term('benefits.notes.keyword'), 'match or match_phrase'],
-  [term('benefits.limit.quantity'), 'benefits.limit is stored but not indexed'],
+  [term('benefits.limit.quantity'), '/v1/elastic'],
+  ...[
+    'custom.copay',
+    'benefits.custom.a',
+    'benefits.otherTiers.copay',
+    'documents.brochure',
+    'ehbShare',
+    'premiums.counties',
+  ].map((field) => [term(field), '/v1/elastic']),
+  [{ query: { exists: { field: 'offeredTo' } } }, '/v1/elastic'],
+  [{ query: { nested: { path: 'premiums', query: { match_all: {} } } } }, '/v1/elastic'],
+  [term('custom.a.b'), 'starts with a letter'],
   [term('premiums.prices.21'), 'GET /v1/plans'],
   [{ sort: ['planName'] }, 'planName.keyword'],
   [{ sort: [{ _id: 'asc' }] }, 'write objectId'],
@@ -35,6 +46,7 @@ test.each([
     'did you mean size?',
   ],
   [{ match: { state: 'TX' } }, 'put this clause in query'],
+  [{ size: 101 }, 'paged and cursor'],
 ])('%j is refused with the remedy %s', (search, remedy) => {
   const [{ detail }] = refuse(search);
   expect(detail).toContain(remedy);
@@ -48,4 +60,9 @@ test('only the first ten of many unknown fields are compared with the known ones
     'is not an allowed property',
     'is not an allowed property',
   ]);
+});
+
+test('a text that is too long is refused with its limit', () => {
+  const [{ detail }] = refuse({ query: { match: { 'benefits.notes': 'a'.repeat(1_001) } } });
+  expect(detail).toBe('must have at most 1000 characters');
 });

@@ -2,12 +2,16 @@
  * The validator refuses an unknown name with a list of all allowed ones. A search allows more than a hundred fields, so
  * this says what to write instead. Like the validator's messages, a remedy repeats no text of the client.
  */
-import { properties } from '../../es/generated/mapping.ts';
+import { nestedRelations, partsByRelation } from '../../es/parts.ts';
 import { nodes, splitPath, toPath, withoutKeyword } from '../../es/paths.ts';
-import { unsearchablePaths } from '../../es/plan-schema.ts';
 import { countTypos } from '../../lib/count-typos.ts';
 import { type Check, checkSearchRequest, type Fault } from '../../routes/generated/validators.js';
+import { searchBounds } from './compilation.ts';
+import { findPath, fixedPaths, mapPaths, type ResolvedPath } from './resolve-path.ts';
 
+export const planRoute = 'POST /v1/elastic/plans/_search';
+
+const useUnfinished = `use wildcard, or ${planRoute}`;
 const useWords = 'use multi_match with fields such as planName and benefits.name, or GET /v1/plans?q=';
 const useHitSource = 'use _source';
 const useTerms = 'put one terms aggregation in the aggs of another';
@@ -20,8 +24,8 @@ const replacements = new Map(
     combined_fields: useWords,
     more_like_this: useWords,
     q: useWords,
-    match_phrase_prefix: 'use wildcard, or GET /v1/plans?q=',
-    match_bool_prefix: 'use wildcard, or GET /v1/plans?q=',
+    match_phrase_prefix: useUnfinished,
+    match_bool_prefix: useUnfinished,
     regexp: 'use wildcard or prefix',
     constant_score: 'use bool with filter',
     dis_max: 'use bool with should',
@@ -30,7 +34,7 @@ const replacements = new Map(
     and: 'use bool with must',
     or: 'use bool with should',
     not: 'use bool with must_not',
-    post_filter: 'use bool with filter in query',
+    post_filter: `to narrow the hits but not the aggregations, use ${planRoute}`,
     search_after: 'use paged and cursor',
     scroll: 'use paged and cursor',
     limit: 'use size',
@@ -40,6 +44,7 @@ const replacements = new Map(
     composite: useTerms,
     multi_terms: useTerms,
     filters: 'use one filter aggregation for each',
+    missing: 'use a filter aggregation with exists in must_not',
     date_range: 'use a filter aggregation with a range',
     extended_stats: 'use stats or percentiles',
     top_hits: 'use sort, or inner_hits in a join',
@@ -54,11 +59,18 @@ const usesByType: Readonly<Record<string, string>> = {
 const usesOfNumbers =
   'a number; search it with term, terms, or range, and aggregate it with stats or histogram';
 
-const definitions = new Map<string, { readonly type: string; readonly fields?: object }>(
-  Object.entries(properties),
+const annotatedPaths = nodes.flatMap(({ relation, fields }) =>
+  fields.map((field) => toPath(relation, field)),
 );
-const fieldPaths = nodes.flatMap(({ relation, fields }) => fields.map((field) => toPath(relation, field)));
+const partPaths = [...fixedPaths].flatMap(([name, { isPart, isObject }]) =>
+  isPart && !isObject ? [name] : [],
+);
+const fieldPaths = [...annotatedPaths, ...partPaths];
 const objectPaths = nodes.slice(1).map(({ relation }) => toPath(relation));
+const partListPaths = nestedRelations.map((relation) => toPath(relation));
+const unindexedPaths = [...partsByRelation].flatMap(([relation, { unindexed }]) =>
+  unindexed.map((path) => toPath(relation, path)),
+);
 
 const unknownProperty = 'is not an allowed property';
 const listOfAllowed = `${unknownProperty}; allowed properties are `;
@@ -69,42 +81,82 @@ const fieldPlaces = /\/(?:field|fields\/\d+|sort\/\d+|_source(?:\/includes|\/exc
 const maxRemedies = 10;
 const maxNameLength = 128;
 
+/** The remedies in which the two routes for searches differ. */
+interface Route {
+  readonly explainField: (written: string, pointer: string) => string;
+  readonly findReplacement: (name: string, allowed: readonly string[]) => string | undefined;
+  /** The options that get further hits. */
+  readonly paging: string;
+  /** Those that `nested` can enter. */
+  readonly objectPaths: readonly string[];
+}
+
+const objectSearch: Route = {
+  explainField: explainObjectField,
+  findReplacement,
+  paging: 'paged and cursor',
+  objectPaths,
+};
+const planSearch: Route = {
+  explainField: explainPlanField,
+  // The translation has refused unknown options, so this one only does not fit its field.
+  findReplacement: () => 'leave it out',
+  paging: 'sort and search_after',
+  objectPaths: [...objectPaths, ...partListPaths],
+};
+
+/** Adds the remedy to a fault of a search that was translated from Elasticsearch's language. */
+export function addPlanRemedy(fault: Fault, input: unknown): Fault {
+  return { pointer: fault.pointer, detail: explain(fault, input, planSearch) };
+}
+
 /** Of all bodies, only a search gets remedies. */
 export function addRemedies(faults: readonly Fault[], body: unknown, check: Check): readonly Fault[] {
   if (check !== checkSearchRequest) return faults;
   return faults.map(({ pointer, detail }, index) => {
-    if (index < maxRemedies) return { pointer, detail: explain({ pointer, detail }, body) };
+    if (index < maxRemedies) return { pointer, detail: explain({ pointer, detail }, body, objectSearch) };
     if (detail.startsWith(listOfAllowed)) return { pointer, detail: unknownProperty };
     return { pointer, detail: detail.startsWith('must be one of "') ? 'is not an allowed value' : detail };
   });
 }
 
-function explain({ pointer, detail }: Fault, body: unknown): string {
+function explain({ pointer, detail }: Fault, body: unknown, route: Route): string {
   const steps = pointer.split('/').slice(1);
   const last = steps.at(-1) ?? '';
   if (detail.startsWith(listOfAllowed)) {
     const allowed = detail.slice(listOfAllowed.length).split(', ');
     // Inner hits have an option `name`, but no options have the names of two fields.
-    const areFields = allowed.filter((name) => definitions.has(name)).length > 1;
+    const areFields = allowed.filter((name) => fixedPaths.has(name)).length > 1;
     if (areFields && last === 'boost') return `${unknownProperty}; put this clause in a bool with that boost`;
-    if (areFields) return explainField(last, pointer);
-    const remedy = findReplacement(last, allowed);
+    if (areFields) return route.explainField(last, pointer);
+    const remedy = route.findReplacement(last, allowed);
     return remedy === undefined ? detail : `${unknownProperty}; ${remedy}`;
   }
   if (detail === 'must have at most 1 property' && !/\/(?:sort\/\d+|order)$/.test(pointer))
     return `${detail}; to require several conditions, list them in {"bool":{"must":[...]}}`;
   const value = steps.reduce((within, step) => Object(within)[step], body);
+  if ((pointer === '/size' || pointer === '/from') && detail.startsWith('must be <='))
+    return `${detail}; get further hits with ${route.paging}`;
   if (typeof value !== 'string') return detail;
+  // Where a text may also be an object with options, the validator only names these two forms.
+  if (detail.startsWith('must be a string or') && value.length > searchBounds.characters)
+    return `must have at most ${searchBounds.characters} characters`;
+  if (last === 'type' && value.endsWith('_prefix'))
+    return `${detail}; for an incomplete word, ${useUnfinished}`;
   const name = value.slice(0, maxNameLength);
-  if (fieldPlaces.test(pointer)) return explainField(name, pointer);
-  return last === 'path' ? `must be the path of an object: ${objectPaths.join(', ')}` : detail;
+  if (fieldPlaces.test(pointer)) return route.explainField(name, pointer);
+  if (last !== 'path') return detail;
+  if (partListPaths.includes(name)) return route.explainField(name, pointer);
+  return `must be the path of an object: ${route.objectPaths.join(', ')}`;
 }
 
 /** Returns what to write in place of a clause, an aggregation, or an option. */
 function findReplacement(name: string, allowed: readonly string[]): string | undefined {
   const replacement = replacements.get(name);
   if (replacement !== undefined) return replacement;
-  if (isField(name)) return `put a field in a clause, such as {"query":{"match":{"${name}":...}}}`;
+  const path = fixedPaths.get(name);
+  if (path !== undefined && !path.isObject)
+    return `put a field in a clause, such as {"query":{"match":{"${name}":...}}}`;
   const isClause = checkSearchRequest({ query: { [name]: null } }).every(
     ({ detail }) => !detail.startsWith(unknownProperty),
   );
@@ -114,49 +166,62 @@ function findReplacement(name: string, allowed: readonly string[]): string | und
   return suggest(name, allowed);
 }
 
-/** Whether a name is that of an indexed property, either bare or as a path. */
-function isField(name: string): boolean {
-  const { relation, field } = splitPath(name);
-  if (relation === undefined) return nodes.some(({ fields }) => fields.includes(field));
-  return name.endsWith(field) && fieldPaths.includes(toPath(relation, field));
-}
-
-/** Says why a field cannot be used at a place. */
-function explainField(written: string, pointer: string): string {
-  if (/[*^]/.test(written))
-    return 'must name one field, without * or ^; to weigh fields, use bool with should and boost';
+/** Says why a field cannot be used at a place of `POST /v1/search`. */
+function explainObjectField(written: string, pointer: string): string {
+  const isShown = /\/(?:_source|highlight)(?:\/|$)/.test(pointer);
+  if (written.includes('^')) return `cannot have a weight; use bool with should and boost, or ${planRoute}`;
+  if (written.includes('*') && isShown) return `cannot have *; name each field, or use ${planRoute}`;
   if (pointer.includes('/_source/excludes/')) return 'is not a field of any hit; leave it out';
   const name = withoutKeyword(written);
-  const { relation, field } = splitPath(name);
-  const path = relation === undefined ? name : toPath(relation, field);
-  const stored = unsearchablePaths.find((each) => `${path}.`.startsWith(`${each}.`));
-  if (stored !== undefined) {
-    const remedy =
-      stored === 'premiums' ? 'use the premium filters of GET /v1/plans' : 'read the plan by its ID';
-    return `cannot be used, because ${stored} is stored but not indexed; ${remedy}`;
-  }
-  if (relation !== undefined && /\/(?:_source|highlight)(?:\/|$)/.test(pointer))
-    return `cannot be a path, because a hit has only its own fields; use nested with the path ${toPath(relation)}, and the field's bare name in its inner_hits. A hit's sort also has the values that it was sorted by`;
-  if (name === '_id') return 'cannot be used here; write objectId';
+  const path = findPath(name);
+  if (path?.isPart || path?.entry !== undefined) return `cannot be used here; use ${planRoute}`;
+  if (name === 'issuer.text') return `is not a field; to find the words of issuer, use ${planRoute}`;
   if (/^(?:attributes|planId|relation|revision)(?:\.|$)/.test(name))
     return 'cannot be used here; search it with term';
-  if (isField(name)) return `cannot be used here: ${name} is ${describeUses(name, field)}`;
-  if (relation !== undefined && !name.endsWith(field))
-    return `is an object; name one of its fields, such as ${path}, or use nested or exists`;
-  return `is not a field; ${suggest(name, fieldPaths) ?? "write its path as in the plan's JSON, or attributes.NAME for a field of your own"}`;
+  const { relation } = splitPath(name);
+  if (relation !== undefined && isShown)
+    return `cannot be a path, because a hit has only its own fields; use ${planRoute}, or nested with the path ${toPath(relation)}, and the field's bare name in its inner_hits`;
+  return explainPlanField(written);
 }
 
-function describeUses(name: string, field: string): string {
-  const { type = '', fields } = definitions.get(field) ?? {};
-  if (type !== 'text') return usesByType[type] ?? usesOfNumbers;
-  const words = 'a text; search its words with match or match_phrase';
-  return fields === undefined
-    ? words
-    : `${words}, or write ${name}.keyword to sort, group, or search by all of it`;
+/** Says why a name is no field of a plan, or what that field can be used for. */
+export function explainPlanField(written: string): string {
+  if (/[*^]/.test(written)) return 'must name one field, without * or ^; a multi_match can list up to ten';
+  const name = withoutKeyword(written);
+  const stored = unindexedPaths.find((each) => `${name}.`.startsWith(`${each}.`));
+  if (stored !== undefined) {
+    const remedy = stored.startsWith('premiums')
+      ? 'use the premium filters of GET /v1/plans'
+      : 'read the plan by its ID';
+    return `cannot be used, because ${stored} is stored but not indexed; ${remedy}`;
+  }
+  if (name === '_id') return 'cannot be used here; write objectId';
+  const path = findPath(name);
+  if (path !== undefined) return describeUses(name, path);
+  const map = [...mapPaths, 'attributes'].find((each) => name.startsWith(`${each}.`));
+  if (map !== undefined)
+    return `is not a field; a name in ${map} starts with a letter, and has up to 64 letters, digits, _, and -`;
+  const ownFields =
+    "write its path as in the plan's JSON, with custom.NAME or attributes.NAME for a field of your own";
+  return `is not a field; ${suggest(name, fieldPaths) ?? ownFields}`;
+}
+
+function describeUses(name: string, { type, isObject, entry }: ResolvedPath): string {
+  if (isObject) {
+    const example =
+      fieldPaths.find((each) => each.startsWith(`${name}.`) && !each.endsWith('._org')) ?? `${name}.NAME`;
+    return `is an object; name one of its fields, such as ${example}, or use exists`;
+  }
+  if (entry !== undefined) return 'cannot be used here; search it with match, term, or range';
+  if (type !== 'text') return `cannot be used here: ${name} is ${usesByType[type] ?? usesOfNumbers}`;
+  const words = `cannot be used here: ${name} is a text; search its words with match or match_phrase`;
+  return fixedPaths.has(`${name}.keyword`)
+    ? `${words}, or write ${name}.keyword to sort, group, or search by all of it`
+    : words;
 }
 
 /** Suggests up to three of the nearest names. Their last steps count first, because people often miss an earlier one. */
-function suggest(name: string, known: readonly string[]): string | undefined {
+export function suggest(name: string, known: readonly string[]): string | undefined {
   const simplify = (text: string) => text.toLowerCase().replaceAll('_', '');
   const toLastStep = (path: string) => simplify(path.slice(path.lastIndexOf('.') + 1));
   const typed = toLastStep(name);

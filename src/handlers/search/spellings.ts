@@ -2,18 +2,15 @@
  * Elasticsearch accepts several spellings of a search, and Kibana writes others than the contract's schema. This rewrites
  * those that `SearchRequest` lists in words. Whatever has no exact equivalent stays, so that the schema refuses it.
  */
-import { properties } from '../../es/generated/mapping.ts';
+
+import { attributesMap } from '../../es/entries.ts';
+import { withoutKeyword } from '../../es/paths.ts';
 import { isObject, type Json, type JsonObject } from '../../lib/json/value.ts';
 import { type Check, checkSearchRequest } from '../../routes/generated/validators.js';
+import { findType } from './fields.ts';
+import { findPath } from './resolve-path.ts';
 
 type Respell = (value: Json) => Json;
-
-const fieldTypes = new Map<string, string>([
-  ...Object.entries(properties).map(([name, { type }]) => [name, type] as const),
-  ['planId', 'keyword'],
-  ['relation', 'keyword'],
-  ['revision', 'long'],
-]);
 
 const clausesOfOneField = ['match', 'match_phrase', 'term', 'terms', 'range', 'prefix', 'wildcard', 'fuzzy'];
 const bounds = ['gt', 'gte', 'lt', 'lte'];
@@ -24,7 +21,8 @@ const each = (respell: Respell) => (value: Json) =>
 
 const toLowerCase: Respell = (value) => (typeof value === 'string' ? value.toLowerCase() : value);
 
-const toNumber: Respell = (value) =>
+/** Reads a number in quotation marks. Any other value stays as it is. */
+export const toNumber: Respell = (value) =>
   typeof value === 'string' && /^-?\d{1,15}(\.\d{1,15})?$/.test(value) ? Number(value) : value;
 
 /** Of all bodies, only a search has other spellings than those of its schema. */
@@ -91,10 +89,10 @@ const respellQuery: Respell = (query) =>
   mapOnlyEntry(query, (kind, clause) => {
     if (!clausesOfOneField.includes(kind)) return { [kind]: respellSearch(clause) };
     const respelled = mapOnlyEntry(clause, (name, operand) => ({
-      [toField(name)]: respellOperand(operand, readType(toField(name))),
+      [toField(name)]: respellOperand(operand, findType(toField(name))),
     }));
     const [field = ''] = isObject(respelled) ? Object.keys(respelled) : [];
-    const isWholeValue = kind === 'match_phrase' && readType(field) !== 'text';
+    const isWholeValue = kind === 'match_phrase' && findType(field) !== 'text';
     return { [isWholeValue ? 'match' : kind]: respelled };
   });
 
@@ -114,7 +112,12 @@ function withoutDateDefaults(range: JsonObject): JsonObject {
   return Object.fromEntries(Object.entries(range).filter((entry) => !isDefault(entry)));
 }
 
-function toValue(value: Json, type: string | undefined, bound = ''): Json {
+/**
+ * Reads a text that stands for a value of a field's type. Any other value stays as it is.
+ *
+ * @param bound such as `gte`, if the value is the bound of a range
+ */
+export function toValue(value: Json, type: string | undefined, bound = ''): Json {
   if (typeof value !== 'string') return value;
   if (type === 'date') return toDate(value, bound);
   if (type === 'boolean' && ['true', 'false'].includes(value)) return value === 'true';
@@ -134,14 +137,13 @@ function toDate(time: string, bound: string): string {
 
 const formatDate = (ms: number) => new Date(ms).toISOString().slice(0, 10);
 
-/** A path has the type of the field at its end. */
-const readType = (field: string) =>
-  field.startsWith('attributes.') ? 'keyword' : fieldTypes.get(field.slice(field.lastIndexOf('.') + 1));
-
 /** Only a text has a separate field for its whole value. */
-function toField(name: string): string {
-  const plain = name.replace(/\.keyword$/, '');
-  return readType(plain) === 'keyword' ? plain : name;
+export function toField(name: string): string {
+  const plain = withoutKeyword(name);
+  // `attributes.keyword` is an attribute like any other.
+  if (plain === name || plain === attributesMap) return name;
+  const path = findPath(plain);
+  return path?.type === 'keyword' && !path.isObject ? plain : name;
 }
 
 const mapValues = (object: Json, respell: (value: Json, name: string) => Json): Json =>

@@ -1,0 +1,216 @@
+/** The aggregations that group or measure the values of a field. */
+import type { Json, JsonObject } from '../../lib/json/value.ts';
+import type { Result } from '../search/aggregation-results.ts';
+import { member } from '../search/compilation.ts';
+import { toValue } from '../search/spellings.ts';
+import {
+  type Aggregation,
+  type AggregationPlace,
+  type Aggregations,
+  readBucket,
+  type TranslateAggregation,
+} from './aggregation-types.ts';
+import { maxNameLength } from './body-size.ts';
+import { translateOrder } from './bucket-order.ts';
+import { type Field, findList, readField } from './fields.ts';
+import { type IgnoredOptions, ignored } from './ignored-options.ts';
+import { readChoice, readOptions } from './options.ts';
+import { listItems, type Translation } from './translation.ts';
+
+/** An aggregation whose field and inner aggregations have been read. */
+interface Given {
+  readonly at: string;
+  readonly field: Field;
+  /** Its options, apart from the field. */
+  readonly options: JsonObject;
+  readonly inner: Aggregations;
+}
+
+interface Kind {
+  readonly options: readonly string[];
+  readonly ignored?: IgnoredOptions;
+  /** In its result, `sent` has only the options. */
+  readonly translate: (translation: Translation, given: Given) => Aggregation;
+}
+
+const metric: Kind = { options: [], translate: () => ({ sent: {}, read: readMetric }) };
+
+const kinds: Readonly<Record<string, Kind>> = {
+  terms: { options: ['size', 'missing', 'order'], ignored: ignored.terms, translate: translateTerms },
+  range: { options: ['ranges', 'keyed'], translate: translateRange },
+  histogram: {
+    options: ['interval', 'hard_bounds', 'min_doc_count'],
+    ignored: ignored.histogram,
+    translate: translateHistogram,
+  },
+  date_histogram: {
+    options: ['calendar_interval', 'hard_bounds', 'min_doc_count'],
+    ignored: ignored.dateHistogram,
+    translate: translateDateHistogram,
+  },
+  percentiles: { options: ['percents', 'keyed'], translate: translatePercentiles },
+  stats: metric,
+  avg: metric,
+  min: metric,
+  max: metric,
+  sum: metric,
+  value_count: metric,
+  cardinality: metric,
+};
+
+export const fieldAggregations = Object.fromEntries(
+  Object.entries(kinds).map(([name, kind]) => [name, ofField(name, kind)]),
+);
+
+function ofField(name: string, kind: Kind): TranslateAggregation {
+  const supported = ['field', ...kind.options];
+  return (translation, given, place) => {
+    const { at } = place;
+    // An option that is absent has no property, so none is undefined.
+    const { field: written, ...options } = readOptions(
+      translation,
+      given,
+      at,
+      supported,
+      kind.ignored,
+    ) as JsonObject;
+    const field = readAggregatedField(translation, written, place);
+    if (field === undefined) return undefined;
+    const inner = place.translateInner();
+    const translated = kind.translate(translation, { at, field, options, inner });
+    const own = translation.copied(at, { ...translated.sent, field: field.name });
+    return { ...translated, sent: { [name]: own, ...inner.sent } };
+  };
+}
+
+/** Refuses a list's field outside of `nested`, where a reader would take the counts of its items for those of plans. */
+export function readAggregatedField(
+  translation: Translation,
+  written: Json | undefined,
+  { at, path }: AggregationPlace,
+): Field | undefined {
+  const field = readField(translation, written, member(at, 'field'));
+  const list = field && findList(field.name, path);
+  if (list === undefined) return field;
+  const remedy = `put it in the aggs of {"nested":{"path":"${list}"}}, and use reverse_nested to count plans`;
+  translation.fault(at, `is about a list; ${remedy}`);
+  return undefined;
+}
+
+function readMetric({ isEstimate: _, isDate, ...values }: Result): object {
+  if (!isDate || typeof values.value !== 'number') return values;
+  return { ...values, value_as_string: new Date(values.value).toISOString().slice(0, 10) };
+}
+
+const typesOfTerms: Readonly<Record<Field['type'], string>> = {
+  keyword: 'sterms',
+  text: 'sterms',
+  any: 'sterms',
+  double: 'dterms',
+  integer: 'lterms',
+  long: 'lterms',
+  date: 'lterms',
+  boolean: 'lterms',
+};
+
+function translateTerms(translation: Translation, { at, field, options, inner }: Given): Aggregation {
+  const { order, missing, ...others } = options;
+  return {
+    sent: {
+      ...others,
+      ...(missing !== undefined && { missing: toValue(missing, field.type) }),
+      ...translateOrder(translation, order, member(at, 'order'), inner),
+    },
+    type: typesOfTerms[field.type],
+    read: (result) => ({
+      doc_count_error_upper_bound: result.errorBound,
+      sum_other_doc_count: result.otherDocCount,
+      buckets: readBuckets(result, field.type, inner),
+    }),
+  };
+}
+
+/** In the keys of buckets, Elasticsearch gives dates as milliseconds, and booleans as numbers. */
+function readBuckets({ buckets = [] }: Result, type: Field['type'], inner: Aggregations): object[] {
+  return buckets.map((bucket) => {
+    const { key } = bucket;
+    if (type !== 'date' && type !== 'boolean') return { key, ...readBucket(inner, bucket) };
+    const number = type === 'date' ? Date.parse(String(key)) : Number(key);
+    return { key: number, key_as_string: String(key), ...readBucket(inner, bucket) };
+  });
+}
+
+function translateRange(translation: Translation, { at, options, inner }: Given): Aggregation {
+  const isKeyed = readChoice(translation, options['keyed'], member(at, 'keyed'), [false, true]);
+  // A key may be any text, but the compiler allows only plain names.
+  const keysBySentKey = new Map<unknown, Json>();
+  const ranges = listItems(options['ranges'], member(at, 'ranges')).map((item, index) => {
+    const {
+      key = null,
+      from = null,
+      to = null,
+    } = readOptions(translation, item.value, item.at, ['key', 'from', 'to']);
+    if (key !== null && (typeof key !== 'string' || key.length > maxNameLength))
+      translation.fault(member(item.at, 'key'), `must be a text of at most ${maxNameLength} characters`);
+    keysBySentKey.set(`k${index}`, key);
+    const range = {
+      ...(key !== null && { key: `k${index}` }),
+      ...(from !== null && { from }),
+      ...(to !== null && { to }),
+    };
+    return translation.copied(item.at, range);
+  });
+  const keys = [...keysBySentKey.values()].filter((key) => key !== null);
+  if (isKeyed && new Set(keys).size < keys.length)
+    translation.fault(member(at, 'ranges'), 'must have distinct keys');
+  return {
+    sent: { ranges },
+    read({ buckets = [] }) {
+      const all = buckets.map(({ key, from, to, ...bucket }) => ({
+        key: keysBySentKey.get(key) ?? key,
+        from,
+        to,
+        ...readBucket(inner, bucket),
+      }));
+      return { buckets: isKeyed ? Object.fromEntries(all.map(({ key, ...bucket }) => [key, bucket])) : all };
+    },
+  };
+}
+
+function translateHistogram(translation: Translation, given: Given): Aggregation {
+  requireBounds(translation, given, '{"min":0,"max":10000}');
+  return { sent: given.options, read: (result) => ({ buckets: readBuckets(result, 'double', given.inner) }) };
+}
+
+const intervalNames = new Map<unknown, string>(
+  Object.entries({ '1d': 'day', '1w': 'week', '1M': 'month', '1q': 'quarter', '1y': 'year' }),
+);
+
+function translateDateHistogram(translation: Translation, given: Given): Aggregation {
+  requireBounds(translation, given, '{"min":"2026-01-01","max":"2026-12-31"}');
+  const interval = intervalNames.get(given.options['calendar_interval']);
+  return {
+    sent: { ...given.options, ...(interval !== undefined && { calendar_interval: interval }) },
+    read: (result) => ({ buckets: readBuckets(result, 'date', given.inner) }),
+  };
+}
+
+function requireBounds(translation: Translation, { at, options }: Given, example: string): void {
+  if (options['hard_bounds'] === undefined)
+    translation.fault(at, `needs a limit on its buckets; add hard_bounds, such as ${example}`);
+}
+
+function translatePercentiles(translation: Translation, { at, options }: Given): Aggregation {
+  const { keyed, ...sent } = options;
+  const isKeyed = readChoice(translation, keyed, member(at, 'keyed'), [true, false]);
+  const toName = (percent: number) => (Number.isInteger(percent) ? percent.toFixed(1) : String(percent));
+  return {
+    sent,
+    type: 'tdigest_percentiles',
+    read: ({ percentiles = [] }) => ({
+      values: isKeyed
+        ? Object.fromEntries(percentiles.map(({ percent, value }) => [toName(percent), value]))
+        : percentiles.map(({ percent, value }) => ({ key: percent, value })),
+    }),
+  };
+}

@@ -1,0 +1,122 @@
+/** Builds the clauses that search one field for what a person has typed. */
+import { tree } from '../../es/generated/tree.ts';
+import { fold } from '../../es/lists/clauses.ts';
+import { ignoresCase } from '../../es/lists/labels.ts';
+import type { Json, JsonObject } from '../../lib/json/value.ts';
+import { resolvePath } from '../search/resolve-path.ts';
+import { toValue } from '../search/spellings.ts';
+import { allOf, anyOf, bestOf, nothing } from './combinations.ts';
+import type { Field } from './fields.ts';
+import type { Translation } from './translation.ts';
+
+export interface SearchedField extends Field {
+  readonly boost: number;
+  /** A label is one whole value in any case, such as `planType`. */
+  readonly comparedAs: 'words' | 'label' | 'exact';
+}
+
+/** A text, and how to search for it. */
+export interface Words {
+  readonly translation: Translation;
+  /** The pointer of the object with the options. */
+  readonly at: string;
+  /** Whether the client wrote only the text there. */
+  readonly isShorthand?: boolean;
+  readonly query: string | number | boolean;
+  readonly operator: 'or' | 'and';
+  readonly slop?: Json | undefined;
+  /** `fuzziness` and `prefix_length`, if typos are allowed. */
+  readonly typos?: JsonObject | undefined;
+}
+
+export type SearchField = (words: Words, field: SearchedField) => JsonObject;
+
+/** Two of these that differ only in case belong to different things. */
+const identifiers = ['_id', '_org', tree.id];
+
+/** Chooses the comparison that people expect from Elasticsearch's default mapping, where only `.keyword` is exact. */
+export function toSearchedField(field: Field, boost: number): SearchedField {
+  const { name, written } = field;
+  if (written === 'issuer')
+    return { ...field, name: 'issuer.text', type: 'text', boost, comparedAs: 'words' };
+  const { type, field: indexed } = resolvePath(name);
+  if (type === 'text') return { ...field, boost, comparedAs: 'words' };
+  const isLabel = type === 'keyword' && !written.endsWith('.keyword') && !identifiers.includes(indexed);
+  return { ...field, boost, comparedAs: isLabel ? 'label' : 'exact' };
+}
+
+export const hasWord = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
+export const splitWords = ({ query }: Words): string[] => String(query).split(/\s/).filter(hasWord);
+
+export const matchWords: SearchField = (words, field) => {
+  const { operator, typos } = words;
+  const query = toOperand(words, field);
+  if (typeof query !== 'string') return toLeaf('match', words, field, { query });
+  if (field.comparedAs === 'words') return toLeaf('match', words, field, { query, operator, ...typos });
+  if (field.comparedAs === 'exact') return toLeaf('match', words, field, { query, ...typos });
+  const whole = toLeaf('term', words, field, toWholeValue(query, field));
+  // A fuzzy clause counts each letter in another case as a typo.
+  return typos ? bestOf([whole, toLeaf('match', words, field, { query, ...typos })]) : whole;
+};
+
+export const matchPhrase: SearchField = (words, field) => {
+  const query = toOperand(words, field);
+  if (field.comparedAs !== 'words' || typeof query !== 'string') return matchWords(words, field);
+  return toLeaf('match_phrase', words, field, {
+    query,
+    ...(words.slop !== undefined && { slop: words.slop }),
+  });
+};
+
+export const matchPattern: SearchField = (words, field) => {
+  const pattern = String(words.query);
+  const options = field.comparedAs === 'words' ? { value: fold(pattern) } : toWholeValue(pattern, field);
+  return toLeaf('wildcard', words, field, options);
+};
+
+export const matchUnfinishedWords: SearchField = (words, field) => {
+  const clauses = listUnfinished(words, field, matchWords);
+  return words.operator === 'and' ? allOf(clauses) : anyOf(clauses);
+};
+
+export const matchUnfinishedPhrase: SearchField = (words, field) =>
+  allOf(listUnfinished(words, field, matchPhrase));
+
+/** The index has the parts of "x-ray" as words, but "2,500" and "O'Brien" each as one. */
+const indexedWord = /\p{N}[\p{L}\p{N},]*|\p{L}[\p{L}\p{M}\p{N}'’]*/gu;
+
+/**
+ * Returns a clause for a text's last word, which may be incomplete, and one for the words before it. Elasticsearch
+ * would complete a phrase only with the first 50 words that fit in a dictionary, which all organizations share. So here
+ * that word is a wildcard, which tries every word, and counts toward the limits on patterns.
+ */
+function listUnfinished(words: Words, field: SearchedField, matchFinished: SearchField): JsonObject[] {
+  const text = String(words.query);
+  if (field.comparedAs !== 'words') return [toLeaf('prefix', words, field, toWholeValue(text, field))];
+  const last = [...text.matchAll(indexedWord)].at(-1);
+  if (last === undefined) return [nothing()];
+  const [word] = last;
+  const forms = [matchPattern({ ...words, query: `${word.replaceAll(/[,'’]/g, '')}*` }, field)];
+  // A wildcard is not analyzed, so "visits*" would miss "visit", and "straße*" the indexed "strasse".
+  if (/[^a-z\d]|s$/i.test(word))
+    forms.push(matchWords({ ...words, query: word, operator: 'and', typos: undefined }, field));
+  const before = text.slice(0, last.index).trim();
+  return [...(hasWord(before) ? [matchFinished({ ...words, query: before }, field)] : []), bestOf(forms)];
+}
+
+const toOperand = ({ query }: Words, { type }: Field): Json =>
+  type === 'text' || type === 'keyword' ? String(query) : toValue(query, type);
+
+function toWholeValue(text: string, { comparedAs }: SearchedField): JsonObject {
+  const isFolded = comparedAs === 'label' && /[a-z]/i.test(text) && ignoresCase(text);
+  return { value: text, ...(isFolded && { case_insensitive: true }) };
+}
+
+function toLeaf(kind: string, words: Words, field: SearchedField, given: JsonObject): JsonObject {
+  const { translation, at, isShorthand } = words;
+  const options = field.boost === 1 ? given : { ...given, boost: field.boost };
+  // The client calls its text `query`, so no pointer may end with `value`.
+  if (isShorthand || 'value' in options) translation.derived(field.at, options);
+  else translation.copied(at, options, field.at === at ? undefined : field.written);
+  return translation.derived(field.at, { [kind]: { [field.name]: options } });
+}

@@ -1,0 +1,70 @@
+/** Reads the names of fields and objects, which are their paths in a plan's JSON. */
+import { tree } from '../../es/generated/tree.ts';
+import { findRoute, splitPath, toPath } from '../../es/paths.ts';
+import type { Json } from '../../lib/json/value.ts';
+import { member } from '../search/compilation.ts';
+import { findType } from '../search/fields.ts';
+import { explainPlanField } from '../search/remedies.ts';
+import { toField } from '../search/spellings.ts';
+import { readOnlyEntry } from './options.ts';
+import type { Translation } from './translation.ts';
+
+export interface Field {
+  /** Its name for the compiler. */
+  readonly name: string;
+  /** Its name in the request, which may end with a `.keyword` that the index does not need. */
+  readonly written: string;
+  readonly type: NonNullable<ReturnType<typeof findType>>;
+  readonly at: string;
+}
+
+/** The fields that the compiler knows, although no plan has them. */
+const remediesOfInternalFields = new Map([
+  ['planId', 'write objectId'],
+  ['relation', 'leave it out, because all hits are plans'],
+  ['revision', "read each hit's _version"],
+  ['issuer.text', 'write issuer'],
+]);
+
+/** Returns undefined, and adds a fault, if plans have no such field. */
+export function readField(
+  translation: Translation,
+  written: Json | undefined,
+  at: string,
+): Field | undefined {
+  if (typeof written !== 'string') {
+    translation.fault(at, 'must be the path of a field, such as planCostShares.deductible');
+    return undefined;
+  }
+  const name = toField(written);
+  const type = findType(name);
+  const remedy = remediesOfInternalFields.get(name);
+  if (type === undefined || remedy !== undefined) {
+    translation.fault(at, () => (remedy ? `is not a field of a plan; ${remedy}` : explainPlanField(written)));
+    return undefined;
+  }
+  translation.fields.add(name);
+  return { name, written, type, at };
+}
+
+/** Reads a clause of the form `{ FIELD: operand }`. */
+export function readFieldAndOperand(translation: Translation, given: Json, at: string) {
+  const detail = 'must be an object with exactly one field; put further fields, or a boost, in a bool';
+  const entry = readOnlyEntry(translation, given, at, detail);
+  if (entry === undefined) return undefined;
+  const [written, operand] = entry;
+  const field = readField(translation, written, member(at, written));
+  return field && { field, operand };
+}
+
+/** Returns the `path` of a `nested`, or the plan's own if it is no text, which the schema then refuses. */
+export const readPath = (given: Json | undefined): string => (typeof given === 'string' ? given : '');
+
+/** Returns the path of the innermost list on the way from the objects at `path` to a field; undefined if there is none. */
+export function findList(field: string, path: string): string | undefined {
+  const { relation } = splitPath(field);
+  if (relation === undefined) return undefined;
+  const { down } = findRoute(splitPath(path).relation ?? tree.relation, relation);
+  const step = down.findLast(({ list }) => list);
+  return step && toPath(step.node.relation);
+}

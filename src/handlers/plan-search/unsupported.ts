@@ -1,0 +1,73 @@
+/** Says what to write in place of the parts of Elasticsearch's language that are refused. */
+import { findType } from '../search/fields.ts';
+import { suggest } from '../search/remedies.ts';
+
+const namesByRemedy: Readonly<Record<string, readonly string[]>> = {
+  "each plan is one document, so use a path of the plan's JSON, or nested": [
+    'has_child',
+    'has_parent',
+    'parent_id',
+  ],
+  'use nested or reverse_nested': ['children', 'parent'],
+  'calculate the value in your program, and store it in custom to search by it': [
+    'script',
+    'script_fields',
+    'runtime_mappings',
+  ],
+  'use bool with should and boost, or sort': [
+    'function_score',
+    'script_score',
+    'boosting',
+    'rescore',
+    'pinned',
+  ],
+  'use bool with filter': ['constant_score'],
+  'use wildcard or prefix': ['regexp'],
+  'use multi_match with fields such as planName and benefits.name': [
+    'combined_fields',
+    'more_like_this',
+    'q',
+  ],
+  'use match_bool_prefix, or GET /v1/suggestions': ['suggest'],
+  'use bool with must, should, or must_not': ['and', 'or', 'not'],
+  'write {"query":{"bool":{...}}} around it': ['must', 'should', 'must_not'],
+  'use the operator "and", or a bool with one clause for each word in should': ['minimum_should_match'],
+  'use gt, gte, lt, or lte': ['include_lower', 'include_upper'],
+  'require what matters in a bool with filter': ['min_score'],
+  'leave it out, and count the matches of a clause with a filter aggregation': ['_name'],
+  'use size': ['limit', 'terminate_after'],
+  'get further hits with sort and search_after': ['scroll', 'pit', 'slice', 'paged', 'cursor'],
+  'to choose the fields of hits, use _source': ['fields', 'stored_fields', 'docvalue_fields'],
+  'write {"nested":{"path":...,"filter":...}}': ['nested_path', 'nested_filter'],
+  'find the groups with a terms aggregation, and their plans with _msearch': [
+    'collapse',
+    'top_hits',
+    'top_metrics',
+  ],
+  'move the conditions that it should ignore from query to post_filter, or send a second search': ['global'],
+  'put one terms aggregation in the aggs of another': ['composite', 'multi_terms'],
+  'use filters, with a range clause for each': ['date_range'],
+  'use stats or percentiles': ['extended_stats'],
+  'put the terms in a filter aggregation that selects the values': ['include', 'exclude'],
+  'add a filter with must_not': ['other_bucket', 'other_bucket_key'],
+  'add or remove those buckets in your program': ['min_doc_count', 'bucket_selector'],
+  'use hard_bounds, and add empty buckets at the ends in your program': ['extended_bounds'],
+  'use calendar_interval': ['fixed_interval'],
+  'write it in highlight, beside fields': ['pre_tags', 'post_tags'],
+  'to get scores, add _score to sort': ['track_scores'],
+  'leave it out': ['analyzer', 'meta', 'precision_threshold', 'rewrite', 'fuzzy_rewrite'],
+};
+
+const remedies = new Map(
+  Object.entries(namesByRemedy).flatMap(([remedy, names]) => names.map((name) => [name, remedy] as const)),
+);
+
+export const findRemedy = (name: string): string | undefined => remedies.get(name);
+
+/** Describes a clause, an aggregation, or an option that is not among the supported ones at its place. */
+export function describeUnsupported(name: string, supported: readonly string[]): string {
+  const isField = findType(name) !== undefined && (supported.includes('match') || supported.includes('aggs'));
+  if (isField) return `is a field; put it in a clause, such as {"query":{"match":{"${name}":...}}}`;
+  const remedy = findRemedy(name) ?? suggest(name, supported);
+  return `is not supported; ${remedy ?? `leave it out, or use one of ${supported.join(', ')}`}`;
+}

@@ -1,0 +1,116 @@
+/** The clauses that compare whole values, or a pattern with single words. */
+import { ignoresCase } from '../../es/lists/labels.ts';
+import { isObject, type Json, type JsonObject } from '../../lib/json/value.ts';
+import { member } from '../search/compilation.ts';
+import { toValue } from '../search/spellings.ts';
+import { anyOf, nothing } from './combinations.ts';
+import { isDateMath, resolveDateMath } from './date-math.ts';
+import { type Field, readField, readFieldAndOperand } from './fields.ts';
+import { type IgnoredOptions, ignored } from './ignored-options.ts';
+import { readObject, readOptions } from './options.ts';
+import type { Place, TranslateClause } from './place.ts';
+import type { Translation } from './translation.ts';
+
+const bounds = ['gt', 'gte', 'lt', 'lte'] as const;
+const valueOptions = ['value', 'case_insensitive', 'boost'];
+
+export const valueClauses: Readonly<Record<string, TranslateClause>> = {
+  term: withOneValue('term', valueOptions),
+  prefix: withOneValue('prefix', valueOptions),
+  wildcard: withOneValue('wildcard', valueOptions),
+  fuzzy: withOneValue(
+    'fuzzy',
+    ['value', 'fuzziness', 'prefix_length', 'transpositions', 'boost'],
+    ignored.fuzzy,
+  ),
+  terms: translateTerms,
+  range: translateRange,
+  exists(translation, given, { at }) {
+    const options = readOptions(translation, given, at, ['field', 'boost']);
+    const field = readField(translation, options.field, member(at, 'field'));
+    return field ? { exists: translation.copied(at, { ...options, field: field.name }) } : nothing();
+  },
+  ids(translation, given, { at }) {
+    const options = readOptions(translation, given, at, ['values', 'boost']);
+    const isEmpty = Array.isArray(options.values) && options.values.length === 0;
+    return isEmpty ? nothing() : { ids: translation.copied(at, options) };
+  },
+  match_all(translation, given, { at }) {
+    const options = readOptions(translation, given, at, ['boost']);
+    return { match_all: translation.copied(at, options) };
+  },
+  match_none(translation, given, { at }) {
+    readOptions(translation, given, at, ['boost']);
+    return nothing();
+  },
+};
+
+/** Translates a clause of the form `{ FIELD: value }` or `{ FIELD: { value, ...options } }`. */
+function withOneValue(
+  kind: string,
+  supported: readonly string[],
+  harmless?: IgnoredOptions,
+): TranslateClause {
+  return (translation, given, { at }) => {
+    const { field, operand = null } = readFieldAndOperand(translation, given, at) ?? {};
+    if (field === undefined) return nothing();
+    if (Array.isArray(operand)) translation.fault(field.at, 'must be one value; for a list, use terms');
+    if (!isObject(operand))
+      return { [kind]: translation.derived(field.at, { [field.name]: toValue(operand, field.type) }) };
+    const {
+      value,
+      case_insensitive = false,
+      ...others
+    } = readOptions(translation, operand, field.at, supported, harmless);
+    if (case_insensitive === true && typeof value === 'string' && !ignoresCase(value))
+      translation.fault(
+        member(field.at, 'case_insensitive'),
+        'is too costly for this value; shorten it, or leave this out',
+      );
+    const options = {
+      ...others,
+      ...(value !== undefined && { value: toValue(value, field.type) }),
+      ...(case_insensitive !== false && { case_insensitive }),
+    };
+    return { [kind]: { [field.name]: translation.copied(field.at, options) } };
+  };
+}
+
+function translateTerms(translation: Translation, given: Json, { at }: Place): JsonObject {
+  const { boost = 1, ...byField } = readObject(translation, given, at);
+  const { field, operand } = readFieldAndOperand(translation, byField, at) ?? {};
+  if (field === undefined) return nothing();
+  if (!Array.isArray(operand))
+    translation.fault(field.at, 'must be a list of values; for one value, use term');
+  if (!Array.isArray(operand) || operand.length === 0) return nothing();
+  const values = operand.map((value) => toValue(value, field.type));
+  // The compiler's `terms` takes neither booleans nor a boost.
+  const clause =
+    field.type === 'boolean' && values.every((value) => typeof value === 'boolean')
+      ? anyOf([...new Set(values)].map((value) => ({ term: { [field.name]: value } })))
+      : { terms: { [field.name]: translation.copied(field.at, values) } };
+  if (boost === 1) return clause;
+  return { bool: translation.copied(at, { must: [translation.derived(at, clause)], boost }) };
+}
+
+function translateRange(translation: Translation, given: Json, { at }: Place): JsonObject {
+  const { field, operand } = readFieldAndOperand(translation, given, at) ?? {};
+  if (field === undefined) return nothing();
+  const range = readOptions(translation, operand, field.at, [...bounds, 'boost'], ignored.range);
+  for (const bound of bounds) {
+    const value = range[bound];
+    if (value === null) delete range[bound];
+    else if (typeof value === 'string') range[bound] = translateBound(translation, field, bound, value);
+  }
+  return { range: { [field.name]: translation.copied(field.at, range) } };
+}
+
+/** A range takes only numbers and dates, so the text itself says what it is, also for a custom field. */
+function translateBound(translation: Translation, field: Field, bound: string, text: string): Json {
+  if (!isDateMath(text)) return toValue(toValue(text, 'date', bound), 'double');
+  const time = resolveDateMath(text, translation.nowMs, bound === 'gt' || bound === 'lte' ? 'up' : 'down');
+  if (time !== undefined) return toValue(time, 'date', bound);
+  const examples = 'such as now-30d/d or 2026-01-31||+1M';
+  translation.fault(member(field.at, bound), `must be date math in the units d, w, M, or y, ${examples}`);
+  return text;
+}
