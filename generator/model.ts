@@ -87,8 +87,8 @@ export interface Content {
   /** The media type as written in the contract, and so in the types of openapi-typescript. */
   readonly written: string;
   /**
-   * How to handle a body: as JSON (`application/json` or `+json`), as text (`text/plain` in responses), or as a stream
-   * that is not validated.
+   * How to handle a body: as JSON (`application/json` or `+json`), as text (`text/plain` in responses, or a request
+   * with `x-text`), or as a stream that is not validated.
    */
   readonly kind: 'json' | 'text' | 'stream';
   /** Undefined for a stream. */

@@ -93,6 +93,7 @@ export const suites: readonly Suite[] = [
   onEngines('main-job', 60, { isRepeated: true }),
   onEngines('engine-faults', 540, { programs: ['chromium'], long: true }),
   onEngines('search', 300, { lane: 'stacks' }),
+  onEngines('plan-search', 60, { lane: 'stacks' }),
   onEngines('crash-points', 400, { lane: 'stacks', long: true }),
   onEngines('self-repair', 90, { lane: 'stacks' }),
   onEngines('rebuild', 210, { lane: 'stacks' }),

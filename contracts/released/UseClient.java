@@ -73,6 +73,17 @@ class UseClient {
     Changes changes = new FeedApi(client).changes().since(header(created, "change-token")).execute();
     check(changes.getItems().get(0).getRevision() > Integer.MAX_VALUE, changes);
 
+    ElasticApi elastic = new ElasticApi(client);
+    Map<String, Object> byId = Map.of("query", Map.of("ids", Map.of("values", List.of(id))));
+    PlanSearchHit whole = elastic.searchPlanIndex().requestBody(byId).execute().getHits().getHits().get(0);
+    check(whole.getVersion().equals(revision) && whole.getSource().get("planName").equals("Patched"), whole);
+    check(!elastic.listPlanIndex().execute().getHits().getHits().isEmpty(), "listPlanIndex");
+    check(elastic.countPlanIndex().requestBody(byId).execute().getCount() == 1, "countPlanIndex");
+    check(elastic.countWholePlanIndex().execute().getCount() > 0, "countWholePlanIndex");
+    check(elastic.pingPlanIndex().execute().isEmpty(), "pingPlanIndex");
+    // As the contract warns, the client encodes the lines as one JSON string.
+    refused(400, () -> elastic.multiSearch("{}\n{}\n").execute());
+
     // The client has no types for streams of lines, but sends and receives their text.
     try (var lines = plans.exportPlans().buildCall(null).execute()) {
       check(lines.body().string().contains(id), lines);

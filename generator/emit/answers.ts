@@ -18,10 +18,12 @@ ${rows.join('')}};
 `;
 }
 
-function emitAnswer({ status, headers, content }: Answer, names: Names): string {
-  const [only, ...others] = content;
+function emitAnswer({ status, headers, content, problems }: Answer, names: Names): string {
+  const [first, ...others] = content;
+  // A handler always returns a problem as such. Only the protocol layer may convert it to one of the other types.
+  const isChosenByHandler = others.length > 0 && problems.length === 0;
   const members = [
-    `mediaType: ${only === undefined || others.length > 0 ? 'undefined' : quoted(only.mediaType)}`,
+    `mediaType: ${first === undefined || isChosenByHandler ? 'undefined' : quoted(first.mediaType)}`,
     `headers: ${list(
       headers.map((header) => emitHeader(header, names)),
       3,

@@ -127,7 +127,7 @@ function bodyType({ operationId, body }: Operation): string {
   const content = `${body.required ? of : `NonNullable<${of}>`}['content']`;
   const [only, ...others] = body.content;
   const one = ({ written, kind }: Content) =>
-    kind === 'json' ? `${content}[${quoted(written)}]` : 'Incoming';
+    kind === 'stream' ? 'Incoming' : `${content}[${quoted(written)}]`;
   const type =
     only !== undefined && others.length === 0
       ? one(only)

@@ -13,10 +13,11 @@ export function emitInputs(model: Model, names: Names): string {
 function emitInput(operation: Operation, names: Names, bulk: Operation | undefined): string {
   const { operationId, parameters, body } = operation;
   const limit = body?.maxBytes === undefined ? '' : `, maxBytes: ${body.maxBytes}`;
+  const text = body?.content.some(({ kind }) => kind === 'text') ? ', isText: true' : '';
   const requestBody =
     body === undefined
       ? ''
-      : `  requestBody: { content: ${emitContents(body.content, names)}${limit}${emitBulk(operation, bulk)} },\n`;
+      : `  requestBody: { content: ${emitContents(body.content, names)}${limit}${text}${emitBulk(operation, bulk)} },\n`;
   const emitted = parameters.map((parameter) => emitParameter(parameter, names));
   return `
 export const ${operationId}Input = {
@@ -28,9 +29,11 @@ ${requestBody}} as const;
 /** The media type of bodies with one value per line. */
 const lines = 'application/x-ndjson';
 
-/** Returns the first operation that accepts one value per line. */
+/** Returns the first operation that accepts any number of values, one per line. */
 function findBulkOperation({ operations }: Model): Operation | undefined {
-  return operations.find(({ body }) => body?.content.some(({ mediaType }) => mediaType === lines));
+  return operations.find(({ body }) =>
+    body?.content.some(({ mediaType, kind }) => mediaType === lines && kind === 'stream'),
+  );
 }
 
 function emitBulk({ method }: Operation, bulk: Operation | undefined): string {

@@ -37,9 +37,9 @@ function readAnswer(
   }
   const codes = readCodes(source, [...path, 'x-problems'], status, problems);
   const isProblem = content.some(({ mediaType }) => mediaType === problemMediaType);
-  if (isProblem !== codes.length > 0 || (isProblem && content.length > 1)) {
+  if (isProblem !== codes.length > 0 || (isProblem && content[0]?.mediaType !== problemMediaType)) {
     const why = 'handlers return a problem by its code';
-    const fix = `list its codes in \`x-problems\`, with ${problemMediaType} as the only content`;
+    const fix = `list its codes in \`x-problems\`, with ${problemMediaType} as the first content`;
     source.fail(path, 'an incomplete problem', why, fix);
   }
   return { status, headers: readHeaders(source, [...path, 'headers'], name), content, problems: codes };

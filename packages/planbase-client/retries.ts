@@ -11,7 +11,7 @@ export const toResource = (path: string): string => path.split(/[/?]/)[2] ?? '';
 /** @param path below the API's URL, with its query */
 export function classify(method: string, path: string): RequestKind {
   const resource = toResource(path);
-  if (['GET', 'HEAD'].includes(method) || ['search', 'quotes', 'group-quotes'].includes(resource))
+  if (['GET', 'HEAD'].includes(method) || ['search', 'elastic', 'quotes', 'group-quotes'].includes(resource))
     return 'read';
   if (['plans', 'transactions'].includes(resource))
     return /[?&]isDryRun=true\b/.test(path) ? 'read' : 'keyed';

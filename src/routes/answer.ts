@@ -15,6 +15,19 @@ export class Json<T> {
   }
 }
 
+/** JSON that is too long to be copied as a whole. It is sent in parts as the client reads, and `bytes` is only the first. */
+export class JsonInParts<T> extends Json<T> {
+  readonly parts: readonly string[];
+  /** Called once nothing needs the parts anymore: they have been sent, or the client is gone. May be called again. */
+  readonly release: () => void;
+
+  constructor(parts: readonly string[], release: () => void) {
+    super(parts[0] ?? '');
+    this.parts = parts;
+    this.release = release;
+  }
+}
+
 /** A JSON body: the value, or its bytes. */
 export type Body<T> = T | Json<T>;
 

@@ -37,6 +37,20 @@ export function judgeBody(
   };
 }
 
+const notUtf8 = 'The body is not valid UTF-8 (RFC 8259 §8.1).';
+
+/** Judges a body that its handler takes as a text. */
+export function judgeText(bytes: Uint8Array, check: Check): ReturnType<typeof judgeBody> {
+  let value: string;
+  try {
+    value = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch {
+    return { malformed: notUtf8 };
+  }
+  const [fault] = check(value);
+  return fault === undefined ? { value } : { malformed: `The body ${fault.detail}.` };
+}
+
 /** @param bulk the method and path of the operation that takes several values */
 export const toBulkHint = (bulk: string | undefined): string | undefined =>
   bulk && `To send more than one, use ${bulk} with one per line (application/x-ndjson).`;
@@ -56,7 +70,7 @@ export const tooLarge = (maxBytes: number): HttpProblemError =>
 
 function jsonMessages(hint: string | undefined): JsonMessages {
   return {
-    notUtf8: 'The body is not valid UTF-8 (RFC 8259 §8.1).',
+    notUtf8,
     invalid(fault, text) {
       if (text === '') return 'The body is empty. Send JSON (RFC 8259).';
       if (fault === undefined) return 'The body is not valid JSON (RFC 8259).';

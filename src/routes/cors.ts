@@ -4,6 +4,9 @@ import { methods, requestHeaders, responseHeaders } from './generated/headers.ts
 /** Headers that the protocol layer reads, next to those that the contract declares. */
 const ownRequestHeaders = ['authorization', 'content-type', 'traceparent'];
 
+/** Search UI names itself in this header. Nothing reads it, but a browser sends no request with one that is not allowed. */
+const ignoredRequestHeaders = ['x-elastic-client-meta'];
+
 /** The longest time for which all browsers cache a preflight (Fetch §4.9). */
 const maxAgeS = 7_200;
 
@@ -20,7 +23,9 @@ export function cors(origins: readonly string[]) {
   const allowed = new Set(origins);
   const preflight = {
     'access-control-allow-methods': methods.join(', '),
-    'access-control-allow-headers': [...new Set([...ownRequestHeaders, ...requestHeaders])].join(', '),
+    'access-control-allow-headers': [
+      ...new Set([...ownRequestHeaders, ...requestHeaders, ...ignoredRequestHeaders]),
+    ].join(', '),
     'access-control-max-age': String(maxAgeS),
   };
   const exposed = ['allow', 'trace-id', ...responseHeaders].join(', ');

@@ -4,6 +4,7 @@ import { type PublicAccess, toAnonymous } from '../auth/public-access.ts';
 import { type AnyAnswer, HttpProblemError, problem } from './answer.ts';
 import type { RequestLimits } from './body-limits.ts';
 import { Call, type Payload, type ResponseState, type Target } from './call.ts';
+import { countRequests, isElasticPath, refuseBodyOfGet } from './elastic.ts';
 import { type Consumes, negotiate, readMediaType } from './media-types.ts';
 import { decodePath, type Parameter, readParameters } from './parameters.ts';
 import { maxAuthorizationLength, readHeader } from './read-header.ts';
@@ -12,6 +13,7 @@ import type { RequestRate } from './request-rate.ts';
 import type { Answers } from './response-validation.ts';
 import { createWriter, notServed, type WriterOptions } from './response-writer.ts';
 import { insufficient, unauthorized } from './security.ts';
+import { explainUnknownMethod } from './unknown-path.ts';
 
 export type { Answers } from './response-validation.ts';
 
@@ -119,26 +121,27 @@ export function protocol(options: ProtocolOptions) {
         beforeHandle({ call, request, params }) {
           readParameters(call, declared, decodePath(call.target.path ?? '', request.url, params), request);
           if (call.principal?.isAnonymous) refusePrivateParameters(call, realm);
+          if (isElasticPath(call.target.path ?? '')) refuseBodyOfGet(call);
         },
       }),
       requestBody: (declared: RequestBody) => ({
-        async beforeHandle({ call, request }) {
+        async beforeHandle({ call, request, set }) {
           if (call.mediaType === undefined) return;
           const faults = furtherFaults[call.target.id ?? ''];
           await readRequestBody(call, declared, request, limits, faults);
+          if (rate !== undefined) chargeFurtherRequests(call, set as ResponseState, rate);
         },
       }),
       /** OPTIONS is answered for every path; any other method that the path does not have is 405. */
       methods: ({ path, allow, accepts }: PathMethods) => {
         const target: Target = { id: undefined, path, write };
-        const unknownMethod = problem('method-not-allowed', {
-          detail: `Use one of ${allow}.`,
-          headers: { allow },
-        });
         return {
           beforeHandle({ request, set }) {
             const call = new Call(target, request);
-            if (request.method !== 'OPTIONS') return write(call, set, unknownMethod);
+            if (request.method !== 'OPTIONS') {
+              const detail = explainUnknownMethod(request.url, allow);
+              return write(call, set, problem('method-not-allowed', { detail, headers: { allow } }));
+            }
             write(call, set, { status: 204, headers: { allow, ...accepts } });
             return '';
           },
@@ -157,6 +160,19 @@ function refusePrivateParameters({ target, query }: Call, realm: string): void {
   const name = target.publicExcept?.find((each) => query[each] !== undefined);
   if (name === undefined) return;
   throw unauthorized({ code: 'unauthenticated', detail: `Send an access token to use \`${name}\`.` }, realm);
+}
+
+/** @throws {HttpProblemError} 429 if the body stands for more requests than the caller has left */
+function chargeFurtherRequests(call: Call, set: ResponseState, rate: RequestRate): void {
+  const further = countRequests(call) - 1;
+  if (further <= 0 || call.principal === undefined) return;
+  try {
+    rate.openSurcharge(call.principal, set.headers)(further);
+  } catch (error) {
+    // The handler, after which the body is otherwise released, will not run.
+    call.reservation?.release();
+    throw error;
+  }
 }
 
 /** The parts of Elysia's context that a handler needs, once the hooks of its route have run. */

@@ -29,15 +29,20 @@ export class RequestRate {
   charge(principal: Principal, headers: Record<string, string | number>): Principal {
     this.#count(principal, headers, 1, 1);
     if (!principal.isAnonymous) return principal;
+    return { ...principal, surcharge: this.openSurcharge(principal, headers) };
+  }
+
+  /** Returns a function that counts a request, which has been charged once, as further ones. It throws like `charge`. */
+  openSurcharge(principal: Principal, headers: Record<string, string | number>): (requests: number) => void {
+    const { max } = principal.isAnonymous ? this.#perAddress : this.#perOrg;
     let paid = 1;
-    const surcharge = (requests: number) => {
+    return (requests: number) => {
       // However low the limit is, any request can be the first of a minute.
-      const due = Math.min(requests, this.#perAddress.max - paid);
+      const due = Math.min(requests, max - paid);
       if (due <= 0) return;
       this.#count(principal, headers, due, paid + due);
       paid += due;
     };
-    return { ...principal, surcharge };
   }
 
   /** @param weight what the whole request counts as, including `due` */

@@ -1,4 +1,4 @@
-import { type AnyAnswer, type HeaderValues, Json } from './answer.ts';
+import { type AnyAnswer, type HeaderValues, Json, JsonInParts } from './answer.ts';
 import type { Check } from './generated/validators.js';
 
 /** The answers of an operation, as its contract declares them, by status. */
@@ -74,6 +74,7 @@ function findBodyViolation(
   if (!(body instanceof Json)) return describeFault(check(body));
   if (!thorough) return undefined;
   try {
+    if (body instanceof JsonInParts) return describeFault(check(JSON.parse(body.parts.join(''))));
     const bytes = answer.headers?.['content-encoding'] === 'gzip' ? Bun.gunzipSync(body.bytes) : body.bytes;
     const text = typeof bytes === 'string' ? bytes : new TextDecoder().decode(bytes);
     return describeFault(check(JSON.parse(text)));

@@ -133,8 +133,8 @@ describe('paths and methods', () => {
   );
 
   test.each([
-    ['/_search', 'To search, send the query to POST /v1/search.'],
-    ['/plans/_search?size=1', 'To search, send the query to POST /v1/search.'],
+    ['/_search', 'To search, send the query to POST /v1/elastic/plans/_search.'],
+    ['/plans/_search?size=1', 'To search, send the query to POST /v1/elastic/plans/_search.'],
     ['/search', 'The path lacks /v1. Use /v1/search.'],
     ['/plans/a%2Fb/revisions', 'The path lacks /v1. Use /v1/plans/{objectId}/revisions.'],
     ['/v1/v1/plans', 'The path repeats /v1. Use /v1/plans.'],

@@ -4,6 +4,7 @@ import { problem } from './answer.ts';
 import { Call, type Target } from './call.ts';
 import { cors } from './cors.ts';
 import { defaultPolicy } from './docs/documents.ts';
+import { elasticBase } from './elastic.ts';
 import type { Handlers } from './generated/handlers.ts';
 import { createRoutes } from './generated/routes.ts';
 import type { ProtocolOptions } from './protocol.ts';
@@ -118,7 +119,10 @@ export function createServer<Context>({
         const url = plainUrl(sent);
         // Decode only once: `%%31%31` would decode to `%11`, and that again.
         if (url !== sent && plainUrl(url) === url) return routeAs(url, request);
-        const detail = explainUnknownPath(new URL(url).pathname, routePaths);
+        const { origin, pathname, search } = new URL(url);
+        // Elastic's clients ping their address with a slash at its end, which no path of a contract should have.
+        if (pathname === `${elasticBase}/`) return routeAs(`${origin}${elasticBase}${search}`, request);
+        const detail = explainUnknownPath(pathname, routePaths);
         return write(call, set, problem('not-found', { detail }));
       }
       // Routes answer their own errors, except when no response could be created from their answer.

@@ -1,4 +1,5 @@
 import { countTypos } from '../lib/count-typos.ts';
+import { elasticBase, isElasticPath, readPath } from './elastic.ts';
 
 /**
  * Returns the `detail` of the 404 for a path that no route has. Released clients tell this 404 from that of a missing
@@ -7,12 +8,29 @@ import { countTypos } from '../lib/count-typos.ts';
  * @param routes the paths that the server has, as Elysia writes them: `/v1/plans/:objectId`
  */
 export function explainUnknownPath(path: string, routes: readonly string[]): string {
-  return `There is no operation at this path. ${advise(path, routes)}`;
+  return `There is no operation at this path. ${adviseOnElastic(path) ?? advise(path, routes)}`;
+}
+
+/** Returns the `detail` of the 405 for a method that a path does not have. */
+export function explainUnknownMethod(url: string, allow: string): string {
+  const advice = adviseOnElastic(readPath(url));
+  return advice === undefined ? `Use one of ${allow}.` : `Use one of ${allow}. ${advice}`;
+}
+
+/** Returns the advice for a request that was meant for Elasticsearch; undefined for any other. */
+function adviseOnElastic(path: string): string | undefined {
+  if (isElasticPath(path)) {
+    return (
+      `${elasticBase} has one read-only index, plans, with POST /plans/_search, /plans/_count, and /_msearch. ` +
+      'Page with search_after. Write plans, and read them by ID, at /v1/plans.'
+    );
+  }
+  // Elasticsearch has each of these with and without an index before it.
+  const [, endpoint] = /\/(_search|_count|_msearch)\/?$/.exec(path) ?? [];
+  return endpoint && `To search, send the query to POST ${elasticBase}/plans/${endpoint}.`;
 }
 
 function advise(path: string, routes: readonly string[]): string {
-  // Elasticsearch searches at /_search and at /INDEX/_search.
-  if (/\/_search\/?$/.test(path)) return 'To search, send the query to POST /v1/search.';
   const segments = `/v1${path.replace(/^(\/v1(?=\/))+/, '').replace(/\/$/, '')}`.split('/');
   const exact = routes.find((route) => matches(route, segments, (given, expected) => given === expected));
   const similar = exact === undefined ? findSimilar(path, routes) : undefined;

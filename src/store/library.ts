@@ -50,6 +50,7 @@ const functions = {
   manifest: 'no-writes',
   feed_page: 'no-writes',
   read_plan: 'no-writes',
+  read_current: 'no-writes',
   declare_market: '',
   read_market: 'no-writes',
   read_zip_codes: 'no-writes',

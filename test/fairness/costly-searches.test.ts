@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { toLines } from '../plan-search/requests.ts';
 import { makeOrg } from '../search/own-org.ts';
 import { send } from '../support/indices.ts';
 import { startPlanbase } from '../support/own-planbase.ts';
@@ -30,9 +31,9 @@ const signs = "acegikmoqsuwy02468ACEGIKMOQSUWY!#%')+-/;=";
 const anyOf = (clauses) => ({ bool: { should: [{ term: { covered: true } }, ...clauses] } });
 const ofBenefits = (query, inner_hits) => ({ has_child: { type: 'benefit', query, inner_hits } });
 const highlight = { fields: { name: {} } };
-const toWildcard = (letter, length, end) => ({
+const toWildcard = (letter, length, end, field = 'name.keyword') => ({
   wildcard: {
-    'name.keyword': {
+    [field]: {
       value: `*${letter}???????${letter.repeat(length)}cegikmoqsuwy${end}`,
       case_insensitive: true,
     },
@@ -111,7 +112,80 @@ const kinds = {
   list: (scale) => new URLSearchParams({ q: `${'rays-'.repeat(6)}${'a-'.repeat(scale)}a`, limit: '100' }),
 };
 
+const inBenefits = (query, inner_hits) => ({ nested: { path: 'benefits', query, inner_hits } });
+const textFields = ['planName^3', 'issuer', 'benefits.name', 'benefits.notes'];
+const toWords = (count, variant) => many(count, (at) => `physical${at}${variant}`).join(' ');
+
+/** The same for `/v1/elastic`. Each makes a list of searches, and several are sent as one `_msearch`. */
+const planKinds = {
+  incompleteWords: (scale, variant) => {
+    const queries = many(scale, (at) => ({
+      match_phrase_prefix: { 'benefits.name': `x-ray a ${at}${variant}` },
+    }));
+    return [{ query: { dis_max: { queries } } }];
+  },
+  searchBox: (scale, variant) => [
+    {
+      query: {
+        multi_match: {
+          query: toWords(scale, variant),
+          fields: textFields,
+          type: 'bool_prefix',
+          fuzziness: 'AUTO:4,8',
+        },
+      },
+    },
+  ],
+  crossFields: (scale, variant) => [
+    {
+      query: {
+        multi_match: { query: `a ${toWords(scale, variant)}`, fields: textFields, type: 'cross_fields' },
+      },
+    },
+  ],
+  anyCase: (scale, variant) => {
+    const value = `${signs.repeat(24).slice(0, 10 * scale)}${variant}`;
+    return [
+      { query: inBenefits({ prefix: { 'benefits.name.keyword': { value, case_insensitive: true } } }, {}) },
+    ];
+  },
+  postFilter: (scale, variant) => {
+    const should = [...'abd'].map((letter) =>
+      toWildcard(letter, scale / 3, variant, 'benefits.name.keyword'),
+    );
+    return [{ post_filter: { bool: { should } } }];
+  },
+  filters: (scale) => {
+    const filters = many(scale, (at) => ({ match: { 'benefits.name': `a ${at}` } }));
+    return [
+      {
+        size: 0,
+        aggs: { each: { filters: { filters }, aggs: { ids: { terms: { field: 'objectId', size: 100 } } } } },
+      },
+    ];
+  },
+  wholePlans: (scale) => {
+    const nested = { path: 'benefits', filter: { term: { 'benefits.covered': true } } };
+    const query = inBenefits({ match: { 'benefits.name': 'a' } }, { size: 9 });
+    return [{ size: scale, query, sort: [{ 'benefits.copay': { mode: 'max', nested } }] }];
+  },
+  manySearches: (scale, variant) => many(10, (at) => planKinds.postFilter(scale, `${at}${variant}`)).flat(),
+};
+
+/** Returns the worst status of the searches. */
+async function askForPlans(options, searches) {
+  const isOne = searches.length === 1;
+  const body = isOne ? searches[0] : toLines(searches);
+  const response = await call('POST', `/v1/elastic/plans/${isOne ? '_search' : '_msearch'}`, {
+    ...options,
+    body,
+  });
+  const { responses = [] } = await response.json();
+  return Math.max(response.status, ...responses.map(({ status }) => status));
+}
+
 async function ask({ headers }, { url: base }, search) {
+  if (Array.isArray(search)) return askForPlans({ base, headers }, search);
   const response = await (search instanceof URLSearchParams
     ? call('GET', `/v1/plans?${search}`, { base, headers })
     : call('POST', '/v1/search', { base, headers, body: search }));
@@ -149,7 +223,7 @@ test('large patterns do not pile up in the query cache', async () => {
 test('the costliest searches of three organizations end no node, and fail no search of a fourth', async () => {
   const before = await listNodeStarts();
   const costliest = [];
-  for (const make of Object.values(kinds)) costliest.push(await toCostliest(make));
+  for (const make of Object.values({ ...kinds, ...planKinds })) costliest.push(await toCostliest(make));
   const [modest, ...greedy] = orgs;
   const end = AbortSignal.timeout(120_000);
   let count = 0;
@@ -167,9 +241,10 @@ test('the costliest searches of three organizations end no node, and fail no sea
     { query: ofBenefits({ range: { copay: { lte: 20 } } }, {}) },
     { query: ofBenefits({ wildcard: { name: '*sic*' } }) },
     new URLSearchParams({ q: 'physical' }),
+    [{ query: { range: { 'benefits.copay': { lte: 20 } } } }],
     // This one needs a turn, too.
     { query: ofBenefits({ fuzzy: { name: 'phisical' } }, {}) },
-  ].map((search, at) => repeat(modest, apis[at], () => search, 200));
+  ].map((search, at) => repeat(modest, apis[at % apis.length], () => search, 200));
   const [flooded, served] = await Promise.all(
     [flood, ordinary].map(async (each) => (await Promise.all(each)).flat()),
   );

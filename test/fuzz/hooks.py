@@ -1,6 +1,7 @@
 """Schemathesis hooks: make generated plans consistent, adapt regular expressions, and tell dry runs from creations."""
 
 import itertools
+import json
 import os
 from urllib.parse import unquote, urlencode
 
@@ -12,8 +13,14 @@ CREATE_PLAN = "POST /v1/plans"
 numbers = itertools.count(1)
 # The plans whose last successful CREATE_PLAN was a dry run.
 dry_run_ids = set()
-# JSON without line breaks is a valid import with one line.
-schemathesis.serializer.alias("application/x-ndjson", "application/json")
+
+
+@schemathesis.serializer("application/x-ndjson", "application/vnd.elasticsearch+x-ndjson")
+def serialize_lines(context, value):
+    """Sends a text as it is. Any other value becomes JSON without line breaks, which is a body of one line."""
+    if isinstance(value, bytes):
+        return value
+    return (value if isinstance(value, str) else json.dumps(value, default=str)).encode(errors="replace")
 
 
 @schemathesis.hook

@@ -55,6 +55,16 @@ export function failSearches(): FailingProxy {
   return startProxy(async () => respond(503, { error: 'no shard' }, true), /\/_search$/);
 }
 
+/** Lets `change` edit the result of each search. */
+export function changeSearchResults(change: (result: unknown) => void): FailingProxy {
+  return startProxy(async (body, forward) => {
+    const response = await forward(body);
+    const result = (await response.json()) as object;
+    change(result);
+    return respond(response.status, result, true);
+  }, /\/_search$/);
+}
+
 /** Records all searches. After `hold`, those that match wait until the function that it returns is called. */
 export function holdSearches(pattern: RegExp) {
   const searches: string[] = [];

@@ -21,6 +21,7 @@ export const sections: readonly Section[] = [
       'getObject',
       'replacePlan',
       'patchPlan',
+      'searchPlanIndex',
       'searchPlans',
       'deletePlan',
       'listPlans',
@@ -45,6 +46,18 @@ export const sections: readonly Section[] = [
     name: 'bulk',
     description: 'Write and read many plans at once.',
     operationIds: ['createTransaction', 'importPlans', 'exportPlans', 'listChangeSets'],
+  },
+  {
+    name: 'elastic',
+    description: "Further requests that Elasticsearch's own clients send.",
+    operationIds: [
+      'listPlanIndex',
+      'countPlanIndex',
+      'countWholePlanIndex',
+      'multiSearch',
+      'multiSearchPlanIndex',
+      'pingPlanIndex',
+    ],
   },
   {
     name: 'sign-in',

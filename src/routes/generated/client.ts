@@ -53,6 +53,25 @@ interface Routes {
     readonly search: {
       readonly post: Route<'searchPlans'>;
     };
+    readonly elastic: {
+      readonly plans: {
+        readonly _search: {
+          readonly post: Route<'searchPlanIndex'>;
+          readonly get: Route<'listPlanIndex'>;
+        };
+        readonly _count: {
+          readonly post: Route<'countPlanIndex'>;
+          readonly get: Route<'countWholePlanIndex'>;
+        };
+        readonly _msearch: {
+          readonly post: Route<'multiSearchPlanIndex'>;
+        };
+      };
+      readonly _msearch: {
+        readonly post: Route<'multiSearch'>;
+      };
+      readonly get: Route<'pingPlanIndex'>;
+    };
     readonly transactions: {
       readonly post: Route<'createTransaction'>;
     };

@@ -4,7 +4,7 @@ import type { Principal } from '../../auth/principal.ts';
 import type { operations } from './types.ts';
 
 /** All response headers of the contract. */
-type HeaderName = 'accept' | 'accept-encoding' | 'accept-patch' | 'accept-post' | 'age' | 'cache-control' | 'cache-status' | 'change-token' | 'content-encoding' | 'etag' | 'idempotency-replayed' | 'indexing-state' | 'link' | 'location' | 'omitted-relations' | 'preference-applied' | 'ratelimit' | 'ratelimit-policy' | 'retry-after' | 'search-advice' | 'vary' | 'www-authenticate';
+type HeaderName = 'accept' | 'accept-encoding' | 'accept-patch' | 'accept-post' | 'age' | 'cache-control' | 'cache-status' | 'change-token' | 'content-encoding' | 'etag' | 'idempotency-replayed' | 'indexing-state' | 'link' | 'location' | 'omitted-relations' | 'preference-applied' | 'ratelimit' | 'ratelimit-policy' | 'retry-after' | 'search-advice' | 'vary' | 'warning' | 'www-authenticate' | 'x-elastic-product';
 
 /**
  * Exactly these headers: TypeScript does not check most returned values for surplus properties. Headers that are not in
@@ -86,6 +86,97 @@ export interface Requests {
     readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['searchPlans']['parameters']['header']>['Change-Token']>; };
     readonly body: operations['searchPlans']['requestBody']['content']['application/json'];
     readonly principal: Principal;
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
+  searchPlanIndex: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: { readonly typed_keys?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['typed_keys']>; readonly search_type?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['search_type']>; readonly pretty?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['query']>['pretty']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['searchPlanIndex']['parameters']['header']>['Change-Token']>; };
+    readonly body: { readonly type: 'application/json'; readonly value: NonNullable<operations['searchPlanIndex']['requestBody']>['content']['application/json'] } | { readonly type: 'application/vnd.elasticsearch+json'; readonly value: NonNullable<operations['searchPlanIndex']['requestBody']>['content']['application/vnd.elasticsearch+json'] } | undefined;
+    readonly principal: Principal;
+    /** The media type that the client prefers (RFC 9110 §12.5.1). */
+    readonly accept: 'application/json' | 'application/vnd.elasticsearch+json';
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
+  listPlanIndex: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: { readonly typed_keys?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['typed_keys']>; readonly search_type?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['search_type']>; readonly pretty?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['query']>['pretty']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['listPlanIndex']['parameters']['header']>['Change-Token']>; };
+    readonly body: undefined;
+    readonly principal: Principal;
+    /** The media type that the client prefers (RFC 9110 §12.5.1). */
+    readonly accept: 'application/json' | 'application/vnd.elasticsearch+json';
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
+  countPlanIndex: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: { readonly pretty?: NonNullable<NonNullable<operations['countPlanIndex']['parameters']['query']>['pretty']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['countPlanIndex']['parameters']['header']>['Change-Token']>; };
+    readonly body: { readonly type: 'application/json'; readonly value: NonNullable<operations['countPlanIndex']['requestBody']>['content']['application/json'] } | { readonly type: 'application/vnd.elasticsearch+json'; readonly value: NonNullable<operations['countPlanIndex']['requestBody']>['content']['application/vnd.elasticsearch+json'] } | undefined;
+    readonly principal: Principal;
+    /** The media type that the client prefers (RFC 9110 §12.5.1). */
+    readonly accept: 'application/json' | 'application/vnd.elasticsearch+json';
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
+  countWholePlanIndex: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: { readonly pretty?: NonNullable<NonNullable<operations['countWholePlanIndex']['parameters']['query']>['pretty']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['countWholePlanIndex']['parameters']['header']>['Change-Token']>; };
+    readonly body: undefined;
+    readonly principal: Principal;
+    /** The media type that the client prefers (RFC 9110 §12.5.1). */
+    readonly accept: 'application/json' | 'application/vnd.elasticsearch+json';
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
+  multiSearch: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: { readonly typed_keys?: NonNullable<NonNullable<operations['multiSearch']['parameters']['query']>['typed_keys']>; readonly search_type?: NonNullable<NonNullable<operations['multiSearch']['parameters']['query']>['search_type']>; readonly pretty?: NonNullable<NonNullable<operations['multiSearch']['parameters']['query']>['pretty']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['multiSearch']['parameters']['header']>['Change-Token']>; };
+    readonly body: { readonly type: 'application/x-ndjson'; readonly value: operations['multiSearch']['requestBody']['content']['application/x-ndjson'] } | { readonly type: 'application/vnd.elasticsearch+x-ndjson'; readonly value: operations['multiSearch']['requestBody']['content']['application/vnd.elasticsearch+x-ndjson'] } | { readonly type: 'application/json'; readonly value: operations['multiSearch']['requestBody']['content']['application/json'] };
+    readonly principal: Principal;
+    /** The media type that the client prefers (RFC 9110 §12.5.1). */
+    readonly accept: 'application/json' | 'application/vnd.elasticsearch+json';
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
+  multiSearchPlanIndex: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: { readonly typed_keys?: NonNullable<NonNullable<operations['multiSearchPlanIndex']['parameters']['query']>['typed_keys']>; readonly search_type?: NonNullable<NonNullable<operations['multiSearchPlanIndex']['parameters']['query']>['search_type']>; readonly pretty?: NonNullable<NonNullable<operations['multiSearchPlanIndex']['parameters']['query']>['pretty']>; };
+    readonly headers: { readonly 'change-token'?: NonNullable<NonNullable<operations['multiSearchPlanIndex']['parameters']['header']>['Change-Token']>; };
+    readonly body: { readonly type: 'application/x-ndjson'; readonly value: operations['multiSearchPlanIndex']['requestBody']['content']['application/x-ndjson'] } | { readonly type: 'application/vnd.elasticsearch+x-ndjson'; readonly value: operations['multiSearchPlanIndex']['requestBody']['content']['application/vnd.elasticsearch+x-ndjson'] } | { readonly type: 'application/json'; readonly value: operations['multiSearchPlanIndex']['requestBody']['content']['application/json'] };
+    readonly principal: Principal;
+    /** The media type that the client prefers (RFC 9110 §12.5.1). */
+    readonly accept: 'application/json' | 'application/vnd.elasticsearch+json';
+    /** A W3C traceparent. */
+    readonly trace: string;
+    /** Aborted when the client disconnects before the response is complete. */
+    readonly signal: ClientSignal;
+  };
+  pingPlanIndex: {
+    readonly params: Readonly<Record<never, never>>;
+    readonly query: { readonly pretty?: NonNullable<NonNullable<operations['pingPlanIndex']['parameters']['query']>['pretty']>; };
+    readonly headers: Readonly<Record<never, never>>;
+    readonly body: undefined;
+    readonly principal: Principal;
+    /** The media type that the client prefers (RFC 9110 §12.5.1). */
+    readonly accept: 'application/json' | 'application/vnd.elasticsearch+json';
     /** A W3C traceparent. */
     readonly trace: string;
     /** Aborted when the client disconnects before the response is complete. */
@@ -620,6 +711,88 @@ export interface Answers {
     | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['searchPlans']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['searchPlans']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['searchPlans']['responses'][429]['headers']['RateLimit-Policy']> }>>
     | ProblemAnswer<'head-too-large', Only<NoHeaders>>
     | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['searchPlans']['responses'][503]['headers']['Retry-After'] }>>;
+  searchPlanIndex: 
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['searchPlanIndex']['responses'][200]['headers']['X-Elastic-Product']>; readonly warning?: NonNullable<operations['searchPlanIndex']['responses'][200]['headers']['Warning']> }>; readonly type: 'application/json'; readonly body: Body<operations['searchPlanIndex']['responses'][200]['content']['application/json']> }
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['searchPlanIndex']['responses'][200]['headers']['X-Elastic-Product']>; readonly warning?: NonNullable<operations['searchPlanIndex']['responses'][200]['headers']['Warning']> }>; readonly type: 'application/vnd.elasticsearch+json'; readonly body: Body<operations['searchPlanIndex']['responses'][200]['content']['application/vnd.elasticsearch+json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['searchPlanIndex']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['searchPlanIndex']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'body-timeout', Only<NoHeaders>>
+    | ProblemAnswer<'body-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['searchPlanIndex']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['searchPlanIndex']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['searchPlanIndex']['responses'][415]['headers']['Accept-Post']> }>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['searchPlanIndex']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['searchPlanIndex']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['searchPlanIndex']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['searchPlanIndex']['responses'][503]['headers']['Retry-After'] }>>;
+  listPlanIndex: 
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['listPlanIndex']['responses'][200]['headers']['X-Elastic-Product']>; readonly warning?: NonNullable<operations['listPlanIndex']['responses'][200]['headers']['Warning']> }>; readonly type: 'application/json'; readonly body: Body<operations['listPlanIndex']['responses'][200]['content']['application/json']> }
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['listPlanIndex']['responses'][200]['headers']['X-Elastic-Product']>; readonly warning?: NonNullable<operations['listPlanIndex']['responses'][200]['headers']['Warning']> }>; readonly type: 'application/vnd.elasticsearch+json'; readonly body: Body<operations['listPlanIndex']['responses'][200]['content']['application/vnd.elasticsearch+json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['listPlanIndex']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['listPlanIndex']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['listPlanIndex']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['listPlanIndex']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['listPlanIndex']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['listPlanIndex']['responses'][503]['headers']['Retry-After'] }>>;
+  countPlanIndex: 
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['countPlanIndex']['responses'][200]['headers']['X-Elastic-Product']>; readonly warning?: NonNullable<operations['countPlanIndex']['responses'][200]['headers']['Warning']> }>; readonly type: 'application/json'; readonly body: Body<operations['countPlanIndex']['responses'][200]['content']['application/json']> }
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['countPlanIndex']['responses'][200]['headers']['X-Elastic-Product']>; readonly warning?: NonNullable<operations['countPlanIndex']['responses'][200]['headers']['Warning']> }>; readonly type: 'application/vnd.elasticsearch+json'; readonly body: Body<operations['countPlanIndex']['responses'][200]['content']['application/vnd.elasticsearch+json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['countPlanIndex']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['countPlanIndex']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'body-timeout', Only<NoHeaders>>
+    | ProblemAnswer<'body-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['countPlanIndex']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['countPlanIndex']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['countPlanIndex']['responses'][415]['headers']['Accept-Post']> }>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['countPlanIndex']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['countPlanIndex']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['countPlanIndex']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['countPlanIndex']['responses'][503]['headers']['Retry-After'] }>>;
+  countWholePlanIndex: 
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['countWholePlanIndex']['responses'][200]['headers']['X-Elastic-Product']>; readonly warning?: NonNullable<operations['countWholePlanIndex']['responses'][200]['headers']['Warning']> }>; readonly type: 'application/json'; readonly body: Body<operations['countWholePlanIndex']['responses'][200]['content']['application/json']> }
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['countWholePlanIndex']['responses'][200]['headers']['X-Elastic-Product']>; readonly warning?: NonNullable<operations['countWholePlanIndex']['responses'][200]['headers']['Warning']> }>; readonly type: 'application/vnd.elasticsearch+json'; readonly body: Body<operations['countWholePlanIndex']['responses'][200]['content']['application/vnd.elasticsearch+json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['countWholePlanIndex']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['countWholePlanIndex']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['countWholePlanIndex']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['countWholePlanIndex']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['countWholePlanIndex']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['countWholePlanIndex']['responses'][503]['headers']['Retry-After'] }>>;
+  multiSearch: 
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['multiSearch']['responses'][200]['headers']['X-Elastic-Product']>; readonly warning?: NonNullable<operations['multiSearch']['responses'][200]['headers']['Warning']> }>; readonly type: 'application/json'; readonly body: Body<operations['multiSearch']['responses'][200]['content']['application/json']> }
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['multiSearch']['responses'][200]['headers']['X-Elastic-Product']>; readonly warning?: NonNullable<operations['multiSearch']['responses'][200]['headers']['Warning']> }>; readonly type: 'application/vnd.elasticsearch+json'; readonly body: Body<operations['multiSearch']['responses'][200]['content']['application/vnd.elasticsearch+json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['multiSearch']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['multiSearch']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'body-timeout', Only<NoHeaders>>
+    | ProblemAnswer<'body-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['multiSearch']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['multiSearch']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['multiSearch']['responses'][415]['headers']['Accept-Post']> }>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['multiSearch']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['multiSearch']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['multiSearch']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['multiSearch']['responses'][503]['headers']['Retry-After'] }>>;
+  multiSearchPlanIndex: 
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['multiSearchPlanIndex']['responses'][200]['headers']['X-Elastic-Product']>; readonly warning?: NonNullable<operations['multiSearchPlanIndex']['responses'][200]['headers']['Warning']> }>; readonly type: 'application/json'; readonly body: Body<operations['multiSearchPlanIndex']['responses'][200]['content']['application/json']> }
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['multiSearchPlanIndex']['responses'][200]['headers']['X-Elastic-Product']>; readonly warning?: NonNullable<operations['multiSearchPlanIndex']['responses'][200]['headers']['Warning']> }>; readonly type: 'application/vnd.elasticsearch+json'; readonly body: Body<operations['multiSearchPlanIndex']['responses'][200]['content']['application/vnd.elasticsearch+json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['multiSearchPlanIndex']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['multiSearchPlanIndex']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'body-timeout', Only<NoHeaders>>
+    | ProblemAnswer<'body-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unsupported-media-type', Only<{ readonly 'accept-encoding'?: NonNullable<operations['multiSearchPlanIndex']['responses'][415]['headers']['Accept-Encoding']>; readonly accept?: NonNullable<operations['multiSearchPlanIndex']['responses'][415]['headers']['Accept']>; readonly 'accept-post'?: NonNullable<operations['multiSearchPlanIndex']['responses'][415]['headers']['Accept-Post']> }>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['multiSearchPlanIndex']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['multiSearchPlanIndex']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['multiSearchPlanIndex']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['multiSearchPlanIndex']['responses'][503]['headers']['Retry-After'] }>>;
+  pingPlanIndex: 
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['pingPlanIndex']['responses'][200]['headers']['X-Elastic-Product']> }>; readonly type: 'application/json'; readonly body: Body<operations['pingPlanIndex']['responses'][200]['content']['application/json']> }
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'x-elastic-product'?: NonNullable<operations['pingPlanIndex']['responses'][200]['headers']['X-Elastic-Product']> }>; readonly type: 'application/vnd.elasticsearch+json'; readonly body: Body<operations['pingPlanIndex']['responses'][200]['content']['application/vnd.elasticsearch+json']> }
+    | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
+    | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['pingPlanIndex']['responses'][401]['headers']['WWW-Authenticate'] }>>
+    | ProblemAnswer<'insufficient-scope' | 'foreign-org', Only<{ readonly 'www-authenticate'?: NonNullable<operations['pingPlanIndex']['responses'][403]['headers']['WWW-Authenticate']> }>>
+    | ProblemAnswer<'not-acceptable', Only<NoHeaders>>
+    | ProblemAnswer<'too-many-requests', Only<{ readonly 'retry-after': operations['pingPlanIndex']['responses'][429]['headers']['Retry-After']; readonly ratelimit?: NonNullable<operations['pingPlanIndex']['responses'][429]['headers']['RateLimit']>; readonly 'ratelimit-policy'?: NonNullable<operations['pingPlanIndex']['responses'][429]['headers']['RateLimit-Policy']> }>>
+    | ProblemAnswer<'head-too-large', Only<NoHeaders>>
+    | ProblemAnswer<'unavailable', Only<{ readonly 'retry-after': operations['pingPlanIndex']['responses'][503]['headers']['Retry-After'] }>>;
   getPlan: 
     | { readonly status: 200; readonly headers: Only<{ readonly etag: operations['getPlan']['responses'][200]['headers']['ETag']; readonly 'cache-control': operations['getPlan']['responses'][200]['headers']['Cache-Control']; readonly 'cache-status': operations['getPlan']['responses'][200]['headers']['Cache-Status']; readonly age?: NonNullable<operations['getPlan']['responses'][200]['headers']['Age']> }>; readonly body: Body<operations['getPlan']['responses'][200]['content']['application/json']> }
     | { readonly status: 304; readonly headers: Only<{ readonly etag: operations['getPlan']['responses'][304]['headers']['ETag']; readonly 'cache-control': operations['getPlan']['responses'][304]['headers']['Cache-Control']; readonly 'cache-status': operations['getPlan']['responses'][304]['headers']['Cache-Status']; readonly age?: NonNullable<operations['getPlan']['responses'][304]['headers']['Age']> }>; readonly body?: undefined }
@@ -1047,7 +1220,7 @@ export type AllHandlers<Context> = {
   readonly [Id in OperationId]: (request: Requests[Id], context: Context) => Answers[Id] | Promise<Answers[Id]>;
 };
 
-type OptionalId = 'getBase' | 'getConsumers' | 'getMe' | 'getSignIn';
+type OptionalId = 'searchPlanIndex' | 'listPlanIndex' | 'countPlanIndex' | 'countWholePlanIndex' | 'multiSearch' | 'multiSearchPlanIndex' | 'pingPlanIndex' | 'getBase' | 'getConsumers' | 'getMe' | 'getSignIn';
 
 /** The same for programs that must still compile when the contract gains an operation. */
 export type Handlers<Context> = Omit<AllHandlers<Context>, OptionalId> & Partial<Pick<AllHandlers<Context>, OptionalId>>;

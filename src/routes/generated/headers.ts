@@ -41,5 +41,7 @@ export const responseHeaders: readonly string[] = [
   'retry-after',
   'search-advice',
   'vary',
+  'warning',
   'www-authenticate',
+  'x-elastic-product',
 ];

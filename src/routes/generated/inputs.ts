@@ -92,6 +92,66 @@ export const searchPlansInput = {
   requestBody: { content: { 'application/json': checks.checkSearchRequest }, bulk: 'POST /v1/imports' },
 } as const;
 
+export const searchPlanIndexInput = {
+  parameters: [
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'query', name: 'typed_keys', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+    { in: 'query', name: 'search_type', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkSearchType },
+    { in: 'query', name: 'pretty', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+  ],
+  requestBody: { content: { 'application/json': checks.checkPlanSearch, 'application/vnd.elasticsearch+json': checks.checkPlanSearch }, maxBytes: 131072, bulk: 'POST /v1/imports' },
+} as const;
+
+export const listPlanIndexInput = {
+  parameters: [
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'query', name: 'typed_keys', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+    { in: 'query', name: 'search_type', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkSearchType },
+    { in: 'query', name: 'pretty', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+  ],
+} as const;
+
+export const countPlanIndexInput = {
+  parameters: [
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'query', name: 'pretty', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+  ],
+  requestBody: { content: { 'application/json': checks.checkPlanSearch, 'application/vnd.elasticsearch+json': checks.checkPlanSearch }, maxBytes: 131072, bulk: 'POST /v1/imports' },
+} as const;
+
+export const countWholePlanIndexInput = {
+  parameters: [
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'query', name: 'pretty', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+  ],
+} as const;
+
+export const multiSearchInput = {
+  parameters: [
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'query', name: 'typed_keys', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+    { in: 'query', name: 'search_type', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkSearchType },
+    { in: 'query', name: 'pretty', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+  ],
+  requestBody: { content: { 'application/x-ndjson': checks.checkPlanSearchLines, 'application/vnd.elasticsearch+x-ndjson': checks.checkPlanSearchLines, 'application/json': checks.checkPlanSearchLines }, maxBytes: 131072, isText: true, bulk: 'POST /v1/imports' },
+} as const;
+
+export const multiSearchPlanIndexInput = {
+  parameters: [
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
+    { in: 'query', name: 'typed_keys', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+    { in: 'query', name: 'search_type', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkSearchType },
+    { in: 'query', name: 'pretty', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+  ],
+  requestBody: { content: { 'application/x-ndjson': checks.checkPlanSearchLines, 'application/vnd.elasticsearch+x-ndjson': checks.checkPlanSearchLines, 'application/json': checks.checkPlanSearchLines }, maxBytes: 131072, isText: true, bulk: 'POST /v1/imports' },
+} as const;
+
+export const pingPlanIndexInput = {
+  parameters: [
+    { in: 'query', name: 'pretty', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkElasticFlag },
+  ],
+} as const;
+
 export const getPlanInput = {
   parameters: [
     { in: 'path', name: 'objectId', required: true, scalar: 'string', list: false, fallback: undefined, check: checks.checkObjectId },

@@ -479,14 +479,126 @@ export function createRoutes<Context>(
       parse: 'none',
       methods: { path: '/metrics', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     });
-  const routes1 = addIf(handlers.getBase !== undefined, routes0, (routes) => routes
+  const routes1 = addIf(handlers.searchPlanIndex !== undefined, routes0, (routes) => routes
+    .post('/v1/elastic/plans/_search', answer('searchPlanIndex'), {
+      operation: { id: 'searchPlanIndex', path: '/v1/elastic/plans/_search', answers: answers.searchPlanIndex },
+      scopes: ['plans:read'],
+      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.searchPlanIndexInput.parameters,
+      requestBody: inputs.searchPlanIndexInput.requestBody,
+      parse: 'none',
+    }));
+  const routes2 = addIf(handlers.listPlanIndex !== undefined, routes1, (routes) => routes
+    .get('/v1/elastic/plans/_search', answer('listPlanIndex'), {
+      operation: { id: 'listPlanIndex', path: '/v1/elastic/plans/_search', answers: answers.listPlanIndex },
+      scopes: ['plans:read'],
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.listPlanIndexInput.parameters,
+    }));
+  const routes3 = addIf(handlers.searchPlanIndex !== undefined || handlers.listPlanIndex !== undefined, routes2, (routes) => routes
+    .all('/v1/elastic/plans/_search', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/elastic/plans/_search',
+        allow: 'GET, HEAD, OPTIONS, POST',
+        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
+      },
+    }));
+  const routes4 = addIf(handlers.countPlanIndex !== undefined, routes3, (routes) => routes
+    .post('/v1/elastic/plans/_count', answer('countPlanIndex'), {
+      operation: { id: 'countPlanIndex', path: '/v1/elastic/plans/_count', answers: answers.countPlanIndex },
+      scopes: ['plans:read'],
+      consumes: { required: false, mediaTypes: ['application/json', 'application/vnd.elasticsearch+json'] },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.countPlanIndexInput.parameters,
+      requestBody: inputs.countPlanIndexInput.requestBody,
+      parse: 'none',
+    }));
+  const routes5 = addIf(handlers.countWholePlanIndex !== undefined, routes4, (routes) => routes
+    .get('/v1/elastic/plans/_count', answer('countWholePlanIndex'), {
+      operation: { id: 'countWholePlanIndex', path: '/v1/elastic/plans/_count', answers: answers.countWholePlanIndex },
+      scopes: ['plans:read'],
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.countWholePlanIndexInput.parameters,
+    }));
+  const routes6 = addIf(handlers.countPlanIndex !== undefined || handlers.countWholePlanIndex !== undefined, routes5, (routes) => routes
+    .all('/v1/elastic/plans/_count', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/elastic/plans/_count',
+        allow: 'GET, HEAD, OPTIONS, POST',
+        accepts: { 'accept-post': 'application/json, application/vnd.elasticsearch+json' },
+      },
+    }));
+  const routes7 = addIf(handlers.multiSearch !== undefined, routes6, (routes) => routes
+    .post('/v1/elastic/_msearch', answer('multiSearch'), {
+      operation: { id: 'multiSearch', path: '/v1/elastic/_msearch', answers: answers.multiSearch },
+      scopes: ['plans:read'],
+      consumes: {
+        required: true,
+        mediaTypes: ['application/x-ndjson', 'application/vnd.elasticsearch+x-ndjson', 'application/json'],
+      },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.multiSearchInput.parameters,
+      requestBody: inputs.multiSearchInput.requestBody,
+      parse: 'none',
+    }));
+  const routes8 = addIf(handlers.multiSearch !== undefined, routes7, (routes) => routes
+    .all('/v1/elastic/_msearch', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/elastic/_msearch',
+        allow: 'OPTIONS, POST',
+        accepts: {
+          'accept-post': 'application/x-ndjson, application/vnd.elasticsearch+x-ndjson, application/json',
+        },
+      },
+    }));
+  const routes9 = addIf(handlers.multiSearchPlanIndex !== undefined, routes8, (routes) => routes
+    .post('/v1/elastic/plans/_msearch', answer('multiSearchPlanIndex'), {
+      operation: { id: 'multiSearchPlanIndex', path: '/v1/elastic/plans/_msearch', answers: answers.multiSearchPlanIndex },
+      scopes: ['plans:read'],
+      consumes: {
+        required: true,
+        mediaTypes: ['application/x-ndjson', 'application/vnd.elasticsearch+x-ndjson', 'application/json'],
+      },
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.multiSearchPlanIndexInput.parameters,
+      requestBody: inputs.multiSearchPlanIndexInput.requestBody,
+      parse: 'none',
+    }));
+  const routes10 = addIf(handlers.multiSearchPlanIndex !== undefined, routes9, (routes) => routes
+    .all('/v1/elastic/plans/_msearch', () => undefined, {
+      parse: 'none',
+      methods: {
+        path: '/v1/elastic/plans/_msearch',
+        allow: 'OPTIONS, POST',
+        accepts: {
+          'accept-post': 'application/x-ndjson, application/vnd.elasticsearch+x-ndjson, application/json',
+        },
+      },
+    }));
+  const routes11 = addIf(handlers.pingPlanIndex !== undefined, routes10, (routes) => routes
+    .get('/v1/elastic', answer('pingPlanIndex'), {
+      operation: { id: 'pingPlanIndex', path: '/v1/elastic', answers: answers.pingPlanIndex },
+      scopes: ['plans:read'],
+      produces: ['application/json', 'application/vnd.elasticsearch+json'],
+      parameters: inputs.pingPlanIndexInput.parameters,
+    }));
+  const routes12 = addIf(handlers.pingPlanIndex !== undefined, routes11, (routes) => routes
+    .all('/v1/elastic', () => undefined, {
+      parse: 'none',
+      methods: { path: '/v1/elastic', allow: 'GET, HEAD, OPTIONS', accepts: {} },
+    }));
+  const routes13 = addIf(handlers.getBase !== undefined, routes12, (routes) => routes
     .get('/v1/plans/:objectId/revisions/:revision/base', answer('getBase'), {
       operation: { id: 'getBase', path: '/v1/plans/{objectId}/revisions/{revision}/base', answers: answers.getBase },
       scopes: ['plans:read'],
       produces: ['application/json'],
       parameters: inputs.getBaseInput.parameters,
     }));
-  const routes2 = addIf(handlers.getBase !== undefined, routes1, (routes) => routes
+  const routes14 = addIf(handlers.getBase !== undefined, routes13, (routes) => routes
     .all('/v1/plans/:objectId/revisions/:revision/base', () => undefined, {
       parse: 'none',
       methods: {
@@ -495,42 +607,42 @@ export function createRoutes<Context>(
         accepts: {},
       },
     }));
-  const routes3 = addIf(handlers.getConsumers !== undefined, routes2, (routes) => routes
+  const routes15 = addIf(handlers.getConsumers !== undefined, routes14, (routes) => routes
     .get('/v1/pipeline/consumers', answer('getConsumers'), {
       operation: { id: 'getConsumers', path: '/v1/pipeline/consumers', answers: answers.getConsumers },
       scopes: ['plans:admin'],
       produces: ['application/json'],
       parameters: inputs.getConsumersInput.parameters,
     }));
-  const routes4 = addIf(handlers.getConsumers !== undefined, routes3, (routes) => routes
+  const routes16 = addIf(handlers.getConsumers !== undefined, routes15, (routes) => routes
     .all('/v1/pipeline/consumers', () => undefined, {
       parse: 'none',
       methods: { path: '/v1/pipeline/consumers', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     }));
-  const routes5 = addIf(handlers.getMe !== undefined, routes4, (routes) => routes
+  const routes17 = addIf(handlers.getMe !== undefined, routes16, (routes) => routes
     .get('/v1/me', answer('getMe'), {
       operation: { id: 'getMe', path: '/v1/me', answers: answers.getMe },
       scopes: [],
       produces: ['application/json'],
       parameters: inputs.getMeInput.parameters,
     }));
-  const routes6 = addIf(handlers.getMe !== undefined, routes5, (routes) => routes
+  const routes18 = addIf(handlers.getMe !== undefined, routes17, (routes) => routes
     .all('/v1/me', () => undefined, {
       parse: 'none',
       methods: { path: '/v1/me', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     }));
-  const routes7 = addIf(handlers.getSignIn !== undefined, routes6, (routes) => routes
+  const routes19 = addIf(handlers.getSignIn !== undefined, routes18, (routes) => routes
     .get('/v1/sign-in', answer('getSignIn'), {
       operation: { id: 'getSignIn', path: '/v1/sign-in', answers: answers.getSignIn },
       produces: ['application/json'],
       parameters: inputs.getSignInInput.parameters,
     }));
-  const routes8 = addIf(handlers.getSignIn !== undefined, routes7, (routes) => routes
+  const routes20 = addIf(handlers.getSignIn !== undefined, routes19, (routes) => routes
     .all('/v1/sign-in', () => undefined, {
       parse: 'none',
       methods: { path: '/v1/sign-in', allow: 'GET, HEAD, OPTIONS', accepts: {} },
     }));
-  return routes8;
+  return routes20;
 }
 
 /**

@@ -124,6 +124,114 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/elastic/plans/_search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Search without a query
+         * @description Finds all of the caller's plans, and returns the first ten. To send a query, use `POST`: a `GET` with a body gets 400.
+         */
+        get: operations["listPlanIndex"];
+        put?: never;
+        /**
+         * Search plans as in Elasticsearch
+         * @description Answers as if Elasticsearch had one read-only index, `plans`, with the JSON of the caller's plans, in which the lists are `nested`. Elastic's clients work with `/v1/elastic` as their address. Each hit shows its plan at the revision that matched. This is a subset of the query DSL: anything else gets 400, with its place and what to write.
+         */
+        post: operations["searchPlanIndex"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/elastic/plans/_count": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Count all plans
+         * @description Counts the caller's plans. To send a query, use `POST`: a `GET` with a body gets 400.
+         */
+        get: operations["countWholePlanIndex"];
+        put?: never;
+        /**
+         * Count the plans that match a query
+         * @description Takes only a `query`, as in `POST /v1/elastic/plans/_search`.
+         */
+        post: operations["countPlanIndex"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/elastic/_msearch": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send several searches for plans
+         * @description Runs up to ten searches, one after another. Each counts as a request, and they share the limits on the size of a response. An invalid search fails alone, with the `status` 400 in its response.
+         */
+        post: operations["multiSearch"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/elastic/plans/_msearch": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send several searches to the index of plans
+         * @description The same as `POST /v1/elastic/_msearch`, for clients that name the index in the path.
+         */
+        post: operations["multiSearchPlanIndex"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/elastic": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Answer an Elasticsearch client's ping
+         * @description Confirms the address and the token, also with a trailing slash. It does not check the search index.
+         */
+        get: operations["pingPlanIndex"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/plans/{objectId}": {
         parameters: {
             query?: never;
@@ -4941,6 +5049,120 @@ export interface components {
         ReverseNestedAggregation: {
             path?: components["schemas"]["ObjectPath"];
         };
+        /** @description The body of a search in Elasticsearch. The manual lists what is supported. */
+        PlanSearch: {
+            [key: string]: unknown;
+        };
+        /** @description Two lines of JSON for each search: `{"index":"plans"}` or `{}`, and then its body. Send the lines as they are, whatever the media type. A generated client that encodes them as one JSON string cannot use this operation. */
+        PlanSearchLines: string;
+        PlanSearchResult: {
+            /**
+             * Format: int64
+             * @description The milliseconds that Elasticsearch took.
+             */
+            took: number;
+            /** @description Whether the result is incomplete because the time ran out. */
+            timed_out: boolean;
+            /** @description Present if the result is incomplete because too many documents matched. */
+            terminated_early?: boolean;
+            _shards: components["schemas"]["PlanSearchShards"];
+            hits: components["schemas"]["PlanSearchHits"];
+            aggregations?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The result is incomplete if there are `failures`, or if fewer shards than `total` were `successful`. */
+        PlanSearchShards: {
+            /** Format: int32 */
+            total: number;
+            /** Format: int32 */
+            successful: number;
+            /** Format: int32 */
+            skipped: number;
+            /** Format: int32 */
+            failed: number;
+            failures?: components["schemas"]["PlanSearchShardFailure"][];
+        };
+        PlanSearchShardFailure: {
+            /**
+             * Format: int32
+             * @description The number of the shard, or -1 if the failure is not that of one shard.
+             */
+            shard: number;
+            index: string;
+            reason: components["schemas"]["ElasticCause"];
+        };
+        PlanSearchHits: {
+            total?: components["schemas"]["SearchTotal"];
+            /**
+             * Format: double
+             * @description Known only on the first page of hits in the order of their scores.
+             */
+            max_score?: number | null;
+            hits: components["schemas"]["PlanSearchHit"][];
+        };
+        PlanSearchHit: {
+            _index: string;
+            _id: components["schemas"]["ObjectId"];
+            /**
+             * Format: int64
+             * @description The revision that matched. In quotation marks, it is the ETag.
+             */
+            _version: number;
+            /** Format: double */
+            _score?: number | null;
+            /** @description The plan at that revision, or its chosen paths. */
+            _source?: {
+                [key: string]: unknown;
+            };
+            /** @description Send it as `search_after` to get the hits after this one. */
+            sort?: unknown[];
+            highlight?: {
+                [key: string]: string[];
+            };
+            inner_hits?: {
+                [key: string]: unknown;
+            };
+        };
+        PlanSearchCount: {
+            /** Format: int64 */
+            count: number;
+            /** @description Present if the count is too low because too many documents matched. */
+            terminated_early?: boolean;
+            _shards: components["schemas"]["PlanSearchShards"];
+        };
+        PlanSearchResults: {
+            /**
+             * Format: int64
+             * @description The milliseconds that all searches took.
+             */
+            took: number;
+            /** @description Each is a `PlanSearchResult` with the `status` 200, or an `ElasticFailure`. */
+            responses: {
+                [key: string]: unknown;
+            }[];
+        };
+        ElasticFlag: string;
+        /** @description Has no version, because this API is not that of any version of Elasticsearch. */
+        ElasticInfo: {
+            [key: string]: unknown;
+        };
+        ElasticCause: {
+            type: string;
+            reason: string;
+        };
+        ElasticError: {
+            /** @description The last part of the `ProblemType`, such as `malformed-body`. */
+            type: string;
+            /** @description What went wrong, where, and what to do about it. */
+            reason: string;
+            root_cause: components["schemas"]["ElasticCause"][];
+        };
+        /** @description An error as Elasticsearch writes it, for a request whose `Accept` names Elasticsearch's media type. */
+        ElasticFailure: {
+            error: components["schemas"]["ElasticError"];
+            status: number;
+        };
         SearchResult: {
             /**
              * Format: int64
@@ -5640,6 +5862,155 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
+        /** @description The matching plans. */
+        ElasticHits: {
+            headers: {
+                "X-Elastic-Product": components["headers"]["ElasticProduct"];
+                Warning: components["headers"]["ElasticWarning"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["PlanSearchResult"];
+                "application/vnd.elasticsearch+json": components["schemas"]["PlanSearchResult"];
+            };
+        };
+        /** @description The number of matching plans. */
+        ElasticCount: {
+            headers: {
+                "X-Elastic-Product": components["headers"]["ElasticProduct"];
+                Warning: components["headers"]["ElasticWarning"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["PlanSearchCount"];
+                "application/vnd.elasticsearch+json": components["schemas"]["PlanSearchCount"];
+            };
+        };
+        /** @description A result or an error for each search, in order. */
+        ElasticResponses: {
+            headers: {
+                "X-Elastic-Product": components["headers"]["ElasticProduct"];
+                Warning: components["headers"]["ElasticWarning"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["PlanSearchResults"];
+                "application/vnd.elasticsearch+json": components["schemas"]["PlanSearchResults"];
+            };
+        };
+        /** @description An empty object. */
+        ElasticPing: {
+            headers: {
+                "X-Elastic-Product": components["headers"]["ElasticProduct"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["ElasticInfo"];
+                "application/vnd.elasticsearch+json": components["schemas"]["ElasticInfo"];
+            };
+        };
+        /** @description The request is malformed, is not supported, or exceeds a limit. Every error below `/v1/elastic` also has `error`, an `ElasticError`, whose `reason` says where, and what to write. */
+        ElasticMalformed: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+                "application/vnd.elasticsearch+json": components["schemas"]["ElasticFailure"];
+            };
+        };
+        /** @description The bearer token is missing, expired, or invalid. */
+        ElasticUnauthenticated: {
+            headers: {
+                "WWW-Authenticate": components["headers"]["WWWAuthenticate"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+                "application/vnd.elasticsearch+json": components["schemas"]["ElasticFailure"];
+            };
+        };
+        /** @description The token lacks a required scope, has no organization, or belongs to a different organization. */
+        ElasticForbidden: {
+            headers: {
+                /** @description The scope that is missing (RFC 6750). */
+                "WWW-Authenticate"?: string;
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+                "application/vnd.elasticsearch+json": components["schemas"]["ElasticFailure"];
+            };
+        };
+        /** @description The operation supports none of the media types in `Accept`. */
+        ElasticNotAcceptable: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+                "application/vnd.elasticsearch+json": components["schemas"]["ElasticFailure"];
+            };
+        };
+        /** @description The body did not arrive in time. The connection is closed; retry. */
+        ElasticBodyTimeout: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+                "application/vnd.elasticsearch+json": components["schemas"]["ElasticFailure"];
+            };
+        };
+        /** @description The body exceeds the size limit. */
+        ElasticTooLarge: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+                "application/vnd.elasticsearch+json": components["schemas"]["ElasticFailure"];
+            };
+        };
+        /** @description The `Content-Type` is missing or not supported by this operation, or the body has a `Content-Encoding`. */
+        ElasticUnsupportedMediaType: {
+            headers: {
+                /** @description `identity`, if the body has a `Content-Encoding`. */
+                "Accept-Encoding"?: string;
+                Accept: components["headers"]["Accept"];
+                /** @description The media types that `POST` accepts. */
+                "Accept-Post"?: string;
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+                "application/vnd.elasticsearch+json": components["schemas"]["ElasticFailure"];
+            };
+        };
+        /** @description Your organization has too many of these requests in progress, or has exceeded its per-minute rate limit. Retry after `Retry-After` seconds. */
+        ElasticTooManyRequests: {
+            headers: {
+                "Retry-After": components["headers"]["RetryAfter"];
+                RateLimit: components["headers"]["RateLimit"];
+                "RateLimit-Policy": components["headers"]["RateLimitPolicy"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+                "application/vnd.elasticsearch+json": components["schemas"]["ElasticFailure"];
+            };
+        };
+        /** @description Temporarily unavailable. Retry after `Retry-After` seconds. */
+        ElasticUnavailable: {
+            headers: {
+                "Retry-After": components["headers"]["RetryAfter"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+                "application/vnd.elasticsearch+json": components["schemas"]["ElasticFailure"];
+            };
+        };
         /** @description Temporarily unavailable. With `unavailable`, nothing was changed: retry. With `outcome-unknown`, the write may have succeeded: retry with the same `Idempotency-Key`, or read the plan before you retry. */
         UnavailableOrUnknown: {
             headers: {
@@ -5662,6 +6033,12 @@ export interface components {
         };
     };
     parameters: {
+        /** @description With `true` or no value, the name of each aggregation begins with its type, as in `sterms#state`. */
+        TypedKeys: components["schemas"]["ElasticFlag"];
+        /** @description Has no effect, because scores never depend on other plans. */
+        SearchType: "query_then_fetch" | "dfs_query_then_fetch";
+        /** @description With `true` or no value, a result of up to a million characters is indented. */
+        Pretty: components["schemas"]["ElasticFlag"];
         /**
          * @description The plan's `objectId`, percent-encoded. The example is the plan that the example of `createPlan` creates.
          * @example maple-silver
@@ -5771,6 +6148,10 @@ export interface components {
     };
     requestBodies: never;
     headers: {
+        /** @description Names the engine that runs the searches. Elastic's clients refuse a response without it. */
+        ElasticProduct: string;
+        /** @description Why the result is incomplete, or why a part of the search has no effect, each as `299 planbase "…"`. */
+        ElasticWarning: string;
         /** @description Identifies the current revision of the plan. Send it in `If-Match` to change the plan, or in `If-None-Match` to check for changes. */
         ETag: components["schemas"]["EntityTag"];
         /** @description Identifies the list of names, and changes only when they do. In a compressed response, it ends in `-gzip`. `If-None-Match` accepts it with or without that ending. */
@@ -6311,6 +6692,269 @@ export interface operations {
             429: components["responses"]["TooManyRequests"];
             431: components["responses"]["HeadTooLarge"];
             503: components["responses"]["Unavailable"];
+        };
+    };
+    listPlanIndex: {
+        parameters: {
+            query?: {
+                /** @description With `true` or no value, the name of each aggregation begins with its type, as in `sterms#state`. */
+                typed_keys?: components["parameters"]["TypedKeys"];
+                /** @description Has no effect, because scores never depend on other plans. */
+                search_type?: components["parameters"]["SearchType"];
+                /** @description With `true` or no value, a result of up to a million characters is indented. */
+                pretty?: components["parameters"]["Pretty"];
+            };
+            header?: {
+                /**
+                 * @description The `Change-Token` of an earlier write. The response then includes that write, or is 503 if that takes too long.
+                 * @example 1511222400000000
+                 */
+                "Change-Token"?: components["parameters"]["ChangeToken"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["ElasticHits"];
+            400: components["responses"]["ElasticMalformed"];
+            401: components["responses"]["ElasticUnauthenticated"];
+            403: components["responses"]["ElasticForbidden"];
+            406: components["responses"]["ElasticNotAcceptable"];
+            429: components["responses"]["ElasticTooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["ElasticUnavailable"];
+        };
+    };
+    searchPlanIndex: {
+        parameters: {
+            query?: {
+                /** @description With `true` or no value, the name of each aggregation begins with its type, as in `sterms#state`. */
+                typed_keys?: components["parameters"]["TypedKeys"];
+                /** @description Has no effect, because scores never depend on other plans. */
+                search_type?: components["parameters"]["SearchType"];
+                /** @description With `true` or no value, a result of up to a million characters is indented. */
+                pretty?: components["parameters"]["Pretty"];
+            };
+            header?: {
+                /**
+                 * @description The `Change-Token` of an earlier write. The response then includes that write, or is 503 if that takes too long.
+                 * @example 1511222400000000
+                 */
+                "Change-Token"?: components["parameters"]["ChangeToken"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["PlanSearch"];
+                "application/vnd.elasticsearch+json": components["schemas"]["PlanSearch"];
+            };
+        };
+        responses: {
+            200: components["responses"]["ElasticHits"];
+            400: components["responses"]["ElasticMalformed"];
+            401: components["responses"]["ElasticUnauthenticated"];
+            403: components["responses"]["ElasticForbidden"];
+            406: components["responses"]["ElasticNotAcceptable"];
+            408: components["responses"]["ElasticBodyTimeout"];
+            413: components["responses"]["ElasticTooLarge"];
+            415: components["responses"]["ElasticUnsupportedMediaType"];
+            429: components["responses"]["ElasticTooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["ElasticUnavailable"];
+        };
+    };
+    countWholePlanIndex: {
+        parameters: {
+            query?: {
+                /** @description With `true` or no value, a result of up to a million characters is indented. */
+                pretty?: components["parameters"]["Pretty"];
+            };
+            header?: {
+                /**
+                 * @description The `Change-Token` of an earlier write. The response then includes that write, or is 503 if that takes too long.
+                 * @example 1511222400000000
+                 */
+                "Change-Token"?: components["parameters"]["ChangeToken"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["ElasticCount"];
+            400: components["responses"]["ElasticMalformed"];
+            401: components["responses"]["ElasticUnauthenticated"];
+            403: components["responses"]["ElasticForbidden"];
+            406: components["responses"]["ElasticNotAcceptable"];
+            429: components["responses"]["ElasticTooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["ElasticUnavailable"];
+        };
+    };
+    countPlanIndex: {
+        parameters: {
+            query?: {
+                /** @description With `true` or no value, a result of up to a million characters is indented. */
+                pretty?: components["parameters"]["Pretty"];
+            };
+            header?: {
+                /**
+                 * @description The `Change-Token` of an earlier write. The response then includes that write, or is 503 if that takes too long.
+                 * @example 1511222400000000
+                 */
+                "Change-Token"?: components["parameters"]["ChangeToken"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                /**
+                 * @example {
+                 *       "query": {
+                 *         "range": {
+                 *           "planCostShares.deductible": {
+                 *             "lte": 2000
+                 *           }
+                 *         }
+                 *       }
+                 *     }
+                 */
+                "application/json": components["schemas"]["PlanSearch"];
+                "application/vnd.elasticsearch+json": components["schemas"]["PlanSearch"];
+            };
+        };
+        responses: {
+            200: components["responses"]["ElasticCount"];
+            400: components["responses"]["ElasticMalformed"];
+            401: components["responses"]["ElasticUnauthenticated"];
+            403: components["responses"]["ElasticForbidden"];
+            406: components["responses"]["ElasticNotAcceptable"];
+            408: components["responses"]["ElasticBodyTimeout"];
+            413: components["responses"]["ElasticTooLarge"];
+            415: components["responses"]["ElasticUnsupportedMediaType"];
+            429: components["responses"]["ElasticTooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["ElasticUnavailable"];
+        };
+    };
+    multiSearch: {
+        parameters: {
+            query?: {
+                /** @description With `true` or no value, the name of each aggregation begins with its type, as in `sterms#state`. */
+                typed_keys?: components["parameters"]["TypedKeys"];
+                /** @description Has no effect, because scores never depend on other plans. */
+                search_type?: components["parameters"]["SearchType"];
+                /** @description With `true` or no value, a result of up to a million characters is indented. */
+                pretty?: components["parameters"]["Pretty"];
+            };
+            header?: {
+                /**
+                 * @description The `Change-Token` of an earlier write. The response then includes that write, or is 503 if that takes too long.
+                 * @example 1511222400000000
+                 */
+                "Change-Token"?: components["parameters"]["ChangeToken"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {"index":"plans"}
+                 *     {"query":{"range":{"planCostShares.deductible":{"lte":2000}}},"size":3,"_source":["planCostShares"]}
+                 *     {"index":"plans"}
+                 *     {"size":0,"aggs":{"types":{"terms":{"field":"planType"}}}}
+                 */
+                "application/x-ndjson": components["schemas"]["PlanSearchLines"];
+                "application/vnd.elasticsearch+x-ndjson": components["schemas"]["PlanSearchLines"];
+                "application/json": components["schemas"]["PlanSearchLines"];
+            };
+        };
+        responses: {
+            200: components["responses"]["ElasticResponses"];
+            400: components["responses"]["ElasticMalformed"];
+            401: components["responses"]["ElasticUnauthenticated"];
+            403: components["responses"]["ElasticForbidden"];
+            406: components["responses"]["ElasticNotAcceptable"];
+            408: components["responses"]["ElasticBodyTimeout"];
+            413: components["responses"]["ElasticTooLarge"];
+            415: components["responses"]["ElasticUnsupportedMediaType"];
+            429: components["responses"]["ElasticTooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["ElasticUnavailable"];
+        };
+    };
+    multiSearchPlanIndex: {
+        parameters: {
+            query?: {
+                /** @description With `true` or no value, the name of each aggregation begins with its type, as in `sterms#state`. */
+                typed_keys?: components["parameters"]["TypedKeys"];
+                /** @description Has no effect, because scores never depend on other plans. */
+                search_type?: components["parameters"]["SearchType"];
+                /** @description With `true` or no value, a result of up to a million characters is indented. */
+                pretty?: components["parameters"]["Pretty"];
+            };
+            header?: {
+                /**
+                 * @description The `Change-Token` of an earlier write. The response then includes that write, or is 503 if that takes too long.
+                 * @example 1511222400000000
+                 */
+                "Change-Token"?: components["parameters"]["ChangeToken"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {}
+                 *     {"query":{"range":{"planCostShares.deductible":{"lte":2000}}},"size":3,"_source":["planCostShares"]}
+                 *     {}
+                 *     {"size":0,"aggs":{"types":{"terms":{"field":"planType"}}}}
+                 */
+                "application/x-ndjson": components["schemas"]["PlanSearchLines"];
+                "application/vnd.elasticsearch+x-ndjson": components["schemas"]["PlanSearchLines"];
+                "application/json": components["schemas"]["PlanSearchLines"];
+            };
+        };
+        responses: {
+            200: components["responses"]["ElasticResponses"];
+            400: components["responses"]["ElasticMalformed"];
+            401: components["responses"]["ElasticUnauthenticated"];
+            403: components["responses"]["ElasticForbidden"];
+            406: components["responses"]["ElasticNotAcceptable"];
+            408: components["responses"]["ElasticBodyTimeout"];
+            413: components["responses"]["ElasticTooLarge"];
+            415: components["responses"]["ElasticUnsupportedMediaType"];
+            429: components["responses"]["ElasticTooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["ElasticUnavailable"];
+        };
+    };
+    pingPlanIndex: {
+        parameters: {
+            query?: {
+                /** @description With `true` or no value, a result of up to a million characters is indented. */
+                pretty?: components["parameters"]["Pretty"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["ElasticPing"];
+            400: components["responses"]["ElasticMalformed"];
+            401: components["responses"]["ElasticUnauthenticated"];
+            403: components["responses"]["ElasticForbidden"];
+            406: components["responses"]["ElasticNotAcceptable"];
+            429: components["responses"]["ElasticTooManyRequests"];
+            431: components["responses"]["HeadTooLarge"];
+            503: components["responses"]["ElasticUnavailable"];
         };
     };
     getPlan: {

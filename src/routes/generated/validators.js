@@ -414,8 +414,8 @@ function withArticle(type) {
 function counted(limit, unit) {
   return `${limit} ${unit}${limit === 1 ? "" : "s"}`;
 }
-var checkAge = validate2164;
-function validate2164(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAge = validate2207;
+function validate2207(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -426,11 +426,11 @@ function validate2164(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
     }
   }
-  validate2164.errors = vErrors;
+  validate2207.errors = vErrors;
   return errors === 0;
 }
-var checkAmount = validate2209;
-function validate2209(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAmount = validate2253;
+function validate2253(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -440,11 +440,11 @@ function validate2209(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate2209.errors = vErrors;
+  validate2253.errors = vErrors;
   return errors === 0;
 }
-var checkCacheControl = validate2165;
-function validate2165(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCacheControl = validate2208;
+function validate2208(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -453,27 +453,27 @@ function validate2165(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "private, no-cache") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "private, no-cache" }, message: "must be equal to constant" });
   }
-  validate2165.errors = vErrors;
+  validate2208.errors = vErrors;
   return errors === 0;
 }
-var checkCacheStatus = validate2166;
-var pattern398 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
-function validate2166(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCacheStatus = validate2209;
+var pattern401 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
+function validate2209(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern398.test(data)) {
+    if (!pattern401.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" }, message: 'must match pattern "' + "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" + '"' });
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2166.errors = vErrors;
+  validate2209.errors = vErrors;
   return errors === 0;
 }
-var checkChangeSetId = validate2210;
+var checkChangeSetId = validate2254;
 var pattern3 = new RegExp("^[A-Za-z0-9._:~-]{1,128}$", "u");
-function validate2210(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2254(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -483,10 +483,10 @@ function validate2210(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2210.errors = vErrors;
+  validate2254.errors = vErrors;
   return errors === 0;
 }
-var checkChangeSets = validate2211;
+var checkChangeSets = validate2255;
 var func3 = Object.prototype.hasOwnProperty;
 var schema757 = { "type": "object", "additionalProperties": false, "required": ["changeSet", "_org", "actors", "firstAt", "lastAt", "created", "changed", "deleted"], "properties": { "changeSet": { "$ref": "#/$defs/ChangeSetId" }, "_org": { "$ref": "#/$defs/RevisionOrg" }, "reason": { "type": "string" }, "actors": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/Actor" } } }, "actorNames": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "type": "string" } } }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "created": { "type": "integer", "minimum": 0 }, "changed": { "type": "integer", "minimum": 0 }, "deleted": { "type": "integer", "minimum": 0 } } };
 var formats4 = require_formats().fullFormats["date-time"];
@@ -688,7 +688,7 @@ function validate378(data, { instancePath = "", parentData, parentDataProperty, 
   validate378.errors = vErrors;
   return errors === 0;
 }
-function validate2212(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2256(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -765,20 +765,20 @@ function validate2212(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2212.errors = vErrors;
+  validate2256.errors = vErrors;
   return errors === 0;
 }
-function validate2211(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2255(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2212(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2212.errors : append(vErrors, validate2212.errors);
+  if (!validate2256(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2256.errors : append(vErrors, validate2256.errors);
     errors = vErrors.length;
   }
-  validate2211.errors = vErrors;
+  validate2255.errors = vErrors;
   return errors === 0;
 }
-var checkChanges = validate2215;
+var checkChanges = validate2259;
 var schema870 = { "type": "object", "additionalProperties": false, "required": ["position", "revision", "operation", "objectId", "at", "plan"], "properties": { "position": { "$ref": "#/$defs/Position" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "type": "string", "enum": ["create", "replace", "patch", "delete", "touch"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "actor": { "type": "string" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "at": { "type": "string", "format": "date-time" }, "etag": { "$ref": "#/$defs/EntityTag" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
 var func0 = require_ucs2length().default;
 var func88 = chooseBranch;
@@ -3176,7 +3176,7 @@ function validate450(data, { instancePath = "", parentData, parentDataProperty, 
   validate450.errors = vErrors;
   return errors === 0;
 }
-function validate2216(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2260(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3235,21 +3235,21 @@ function validate2216(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2216.errors = vErrors;
+  validate2260.errors = vErrors;
   return errors === 0;
 }
-function validate2215(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2259(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2216(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2216.errors : append(vErrors, validate2216.errors);
+  if (!validate2260(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2260.errors : append(vErrors, validate2260.errors);
     errors = vErrors.length;
   }
-  validate2215.errors = vErrors;
+  validate2259.errors = vErrors;
   return errors === 0;
 }
-var checkChangesLimit = validate2167;
-function validate2167(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkChangesLimit = validate2210;
+function validate2210(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -3263,11 +3263,11 @@ function validate2167(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2167.errors = vErrors;
+  validate2210.errors = vErrors;
   return errors === 0;
 }
-var checkConsumers = validate2219;
-function validate2219(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkConsumers = validate2263;
+function validate2263(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3300,11 +3300,11 @@ function validate2219(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2219.errors = vErrors;
+  validate2263.errors = vErrors;
   return errors === 0;
 }
-var checkCounty = validate2220;
-function validate2220(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCounty = validate2264;
+function validate2264(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -3320,21 +3320,21 @@ function validate2220(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2220.errors = vErrors;
+  validate2264.errors = vErrors;
   return errors === 0;
 }
-var checkCreatePlanQueryIsDryRun = validate2168;
-function validate2168(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCreatePlanQueryIsDryRun = validate2211;
+function validate2211(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
   }
-  validate2168.errors = vErrors;
+  validate2211.errors = vErrors;
   return errors === 0;
 }
-var checkCreateQuote200CacheControl = validate2169;
-function validate2169(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCreateQuote200CacheControl = validate2212;
+function validate2212(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -3343,11 +3343,11 @@ function validate2169(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "no-store") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "no-store" }, message: "must be equal to constant" });
   }
-  validate2169.errors = vErrors;
+  validate2212.errors = vErrors;
   return errors === 0;
 }
-var checkDay = validate2221;
-function validate2221(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDay = validate2265;
+function validate2265(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -3357,15 +3357,15 @@ function validate2221(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2221.errors = vErrors;
+  validate2265.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetter = validate2222;
+var checkDeadLetter = validate2266;
 var schema851 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "message": { "$ref": "#/$defs/DeadMessage" } } };
 var schema835 = { "type": "string", "enum": ["search", "history"] };
 var schema856 = { "type": "object", "additionalProperties": false, "required": ["headers", "encoding", "content"], "properties": { "messageId": { "type": "string" }, "contentType": { "type": "string" }, "headers": { "type": "object", "additionalProperties": true }, "encoding": { "type": "string", "enum": ["utf-8", "base64"] }, "content": { "type": "string" } } };
 var pattern122 = new RegExp("^[0-9a-f]{32}$", "u");
-function validate2223(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2267(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3559,21 +3559,21 @@ function validate2223(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2223.errors = vErrors;
+  validate2267.errors = vErrors;
   return errors === 0;
 }
-function validate2222(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2266(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2223(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2223.errors : append(vErrors, validate2223.errors);
+  if (!validate2267(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2267.errors : append(vErrors, validate2267.errors);
     errors = vErrors.length;
   }
-  validate2222.errors = vErrors;
+  validate2266.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterId = validate2225;
-function validate2225(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterId = validate2269;
+function validate2269(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -3583,10 +3583,10 @@ function validate2225(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2225.errors = vErrors;
+  validate2269.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterPage = validate2226;
+var checkDeadLetterPage = validate2270;
 var schema838 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" } } };
 function validate429(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -3731,7 +3731,7 @@ function validate429(data, { instancePath = "", parentData, parentDataProperty, 
   validate429.errors = vErrors;
   return errors === 0;
 }
-function validate2227(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2271(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3795,21 +3795,21 @@ function validate2227(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2227.errors = vErrors;
+  validate2271.errors = vErrors;
   return errors === 0;
 }
-function validate2226(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2270(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2227(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2227.errors : append(vErrors, validate2227.errors);
+  if (!validate2271(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2271.errors : append(vErrors, validate2271.errors);
     errors = vErrors.length;
   }
-  validate2226.errors = vErrors;
+  validate2270.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterSummary = validate2230;
-function validate2231(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterSummary = validate2274;
+function validate2275(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3949,20 +3949,20 @@ function validate2231(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2231.errors = vErrors;
+  validate2275.errors = vErrors;
   return errors === 0;
 }
-function validate2230(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2274(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2231(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2231.errors : append(vErrors, validate2231.errors);
+  if (!validate2275(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2275.errors : append(vErrors, validate2275.errors);
     errors = vErrors.length;
   }
-  validate2230.errors = vErrors;
+  validate2274.errors = vErrors;
   return errors === 0;
 }
-var checkDifference = validate2233;
+var checkDifference = validate2277;
 function validate391(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -4014,7 +4014,7 @@ function validate391(data, { instancePath = "", parentData, parentDataProperty, 
   validate391.errors = vErrors;
   return errors === 0;
 }
-function validate2234(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2278(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4113,23 +4113,23 @@ function validate2234(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2234.errors = vErrors;
+  validate2278.errors = vErrors;
   return errors === 0;
 }
-function validate2233(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2277(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2234(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2234.errors : append(vErrors, validate2234.errors);
+  if (!validate2278(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2278.errors : append(vErrors, validate2278.errors);
     errors = vErrors.length;
   }
-  validate2233.errors = vErrors;
+  validate2277.errors = vErrors;
   return errors === 0;
 }
-var checkDrugLists = validate2238;
+var checkDrugLists = validate2282;
 var pattern137 = new RegExp("^[0-9]{5}[A-Z]{2}[0-9]{7}$", "u");
 var formats24 = require_formats().fullFormats.int32;
-function validate2239(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2283(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4523,22 +4523,22 @@ function validate2239(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2239.errors = vErrors;
+  validate2283.errors = vErrors;
   return errors === 0;
 }
-function validate2238(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2282(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2239(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2239.errors : append(vErrors, validate2239.errors);
+  if (!validate2283(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2283.errors : append(vErrors, validate2283.errors);
     errors = vErrors.length;
   }
-  validate2238.errors = vErrors;
+  validate2282.errors = vErrors;
   return errors === 0;
 }
-var checkDrugNames = validate2241;
+var checkDrugNames = validate2285;
 var pattern141 = new RegExp("^[1-9][0-9]*$", "u");
-function validate2242(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2286(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4787,21 +4787,158 @@ function validate2242(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2242.errors = vErrors;
+  validate2286.errors = vErrors;
   return errors === 0;
 }
-function validate2241(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2285(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2242(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2242.errors : append(vErrors, validate2242.errors);
+  if (!validate2286(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2286.errors : append(vErrors, validate2286.errors);
     errors = vErrors.length;
   }
-  validate2241.errors = vErrors;
+  validate2285.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTag = validate2244;
-function validate2244(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkElasticFailure = validate2288;
+function validate2141(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.type === undefined || !func3.call(data, "type")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "type" }, message: "must have required property '" + "type" + "'" });
+    }
+    if (data.reason === undefined || !func3.call(data, "reason")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "reason" }, message: "must have required property '" + "reason" + "'" });
+    }
+    if (data.root_cause === undefined || !func3.call(data, "root_cause")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "root_cause" }, message: "must have required property '" + "root_cause" + "'" });
+    }
+    if (data.type !== undefined && func3.call(data, "type")) {
+      if (typeof data.type !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.reason !== undefined && func3.call(data, "reason")) {
+      if (typeof data.reason !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.root_cause !== undefined && func3.call(data, "root_cause")) {
+      let data2 = data.root_cause;
+      if (Array.isArray(data2)) {
+        const len0 = data2.length;
+        for (let i0 = 0;i0 < len0; i0++) {
+          let data3 = data2[i0];
+          if (data3 && typeof data3 == "object" && !Array.isArray(data3)) {
+            if (data3.type === undefined || !func3.call(data3, "type")) {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/root_cause/" + i0, keyword: "required", params: { missingProperty: "type" }, message: "must have required property '" + "type" + "'" });
+            }
+            if (data3.reason === undefined || !func3.call(data3, "reason")) {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/root_cause/" + i0, keyword: "required", params: { missingProperty: "reason" }, message: "must have required property '" + "reason" + "'" });
+            }
+            if (data3.type !== undefined && func3.call(data3, "type")) {
+              if (typeof data3.type !== "string") {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/root_cause/" + i0 + "/type", keyword: "type", params: { type: "string" }, message: "must be string" });
+              }
+            }
+            if (data3.reason !== undefined && func3.call(data3, "reason")) {
+              if (typeof data3.reason !== "string") {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/root_cause/" + i0 + "/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
+              }
+            }
+          } else {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/root_cause/" + i0, keyword: "type", params: { type: "object" }, message: "must be object" });
+          }
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/root_cause", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate2141.errors = vErrors;
+  return errors === 0;
+}
+function validate2289(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.error === undefined || !func3.call(data, "error")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "error" }, message: "must have required property '" + "error" + "'" });
+    }
+    if (data.status === undefined || !func3.call(data, "status")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "status" }, message: "must have required property '" + "status" + "'" });
+    }
+    for (const key0 of Object.keys(data)) {
+      if (!(key0 === "error" || key0 === "status")) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["error", "status"] }, message: "must NOT have additional properties" });
+      }
+    }
+    if (data.error !== undefined && func3.call(data, "error")) {
+      if (!validate2141(data.error, { instancePath: instancePath + "/error", parentData: data, parentDataProperty: "error", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate2141.errors : append(vErrors, validate2141.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.status !== undefined && func3.call(data, "status")) {
+      let data1 = data.status;
+      if (!(typeof data1 == "number" && (!(data1 % 1) && !isNaN(data1)) && isFinite(data1))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data1 == "number" && isFinite(data1)) {
+        if (data1 > 599 || isNaN(data1)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "maximum", params: { comparison: "<=", limit: 599 }, message: "must be <= 599" });
+        }
+        if (data1 < 400 || isNaN(data1)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/status", keyword: "minimum", params: { comparison: ">=", limit: 400 }, message: "must be >= 400" });
+        }
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate2289.errors = vErrors;
+  return errors === 0;
+}
+function validate2288(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2289(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2289.errors : append(vErrors, validate2289.errors);
+    errors = vErrors.length;
+  }
+  validate2288.errors = vErrors;
+  return errors === 0;
+}
+var checkElasticFlag = validate2292;
+var pattern364 = new RegExp("^(true|false)?$", "u");
+function validate2292(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (typeof data === "string") {
+    if (!pattern364.test(data)) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^(true|false)?$" }, message: 'must match pattern "' + "^(true|false)?$" + '"' });
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
+  }
+  validate2292.errors = vErrors;
+  return errors === 0;
+}
+var checkElasticInfo = validate2293;
+function validate2293(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {} else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate2293.errors = vErrors;
+  return errors === 0;
+}
+var checkEntityTag = validate2294;
+function validate2294(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4811,12 +4948,12 @@ function validate2244(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2244.errors = vErrors;
+  validate2294.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTags = validate2245;
+var checkEntityTags = validate2295;
 var pattern6 = new RegExp('^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$', "u");
-function validate2245(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2295(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4829,11 +4966,11 @@ function validate2245(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2245.errors = vErrors;
+  validate2295.errors = vErrors;
   return errors === 0;
 }
-var checkExportPlansQueryState = validate2170;
-function validate2170(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkExportPlansQueryState = validate2213;
+function validate2213(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -4884,11 +5021,11 @@ function validate2170(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2170.errors = vErrors;
+  validate2213.errors = vErrors;
   return errors === 0;
 }
-var checkFindPlacesQueryLimit = validate2171;
-function validate2171(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkFindPlacesQueryLimit = validate2214;
+function validate2214(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -4902,10 +5039,10 @@ function validate2171(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2171.errors = vErrors;
+  validate2214.errors = vErrors;
   return errors === 0;
 }
-var checkFindings = validate2246;
+var checkFindings = validate2296;
 var schema784 = { "type": "object", "additionalProperties": false, "required": ["code", "severity", "objectIds", "text"], "properties": { "code": { "type": "string" }, "severity": { "type": "string", "enum": ["illegal", "unusual"] }, "objectIds": { "type": "array", "maxItems": 7, "if": { "minItems": 8 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "limit": { "type": "string" }, "service": { "type": "string" }, "ratingArea": { "type": "integer", "format": "int32" }, "text": { "type": "string" } } };
 function validate398(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -5028,7 +5165,7 @@ function validate398(data, { instancePath = "", parentData, parentDataProperty, 
   validate398.errors = vErrors;
   return errors === 0;
 }
-function validate2247(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2297(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5150,21 +5287,21 @@ function validate2247(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2247.errors = vErrors;
+  validate2297.errors = vErrors;
   return errors === 0;
 }
-function validate2246(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2296(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2247(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2247.errors : append(vErrors, validate2247.errors);
+  if (!validate2297(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2297.errors : append(vErrors, validate2297.errors);
     errors = vErrors.length;
   }
-  validate2246.errors = vErrors;
+  validate2296.errors = vErrors;
   return errors === 0;
 }
-var checkGetDrugNames200ContentEncoding = validate2172;
-function validate2172(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNames200ContentEncoding = validate2215;
+function validate2215(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -5173,11 +5310,11 @@ function validate2172(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "gzip") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "gzip" }, message: "must be equal to constant" });
   }
-  validate2172.errors = vErrors;
+  validate2215.errors = vErrors;
   return errors === 0;
 }
-var checkGetDrugNamesHeaderAcceptEncoding = validate2173;
-function validate2173(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNamesHeaderAcceptEncoding = validate2216;
+function validate2216(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5187,11 +5324,11 @@ function validate2173(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2173.errors = vErrors;
+  validate2216.errors = vErrors;
   return errors === 0;
 }
-var checkGetManifestQueryLimit = validate2174;
-function validate2174(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetManifestQueryLimit = validate2217;
+function validate2217(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -5205,11 +5342,11 @@ function validate2174(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2174.errors = vErrors;
+  validate2217.errors = vErrors;
   return errors === 0;
 }
-var checkGetMarketHeaderChangeToken = validate2175;
-function validate2175(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetMarketHeaderChangeToken = validate2218;
+function validate2218(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5219,11 +5356,11 @@ function validate2175(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2175.errors = vErrors;
+  validate2218.errors = vErrors;
   return errors === 0;
 }
-var checkGetMarketPathPlanYear = validate2176;
-function validate2176(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetMarketPathPlanYear = validate2219;
+function validate2219(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -5237,11 +5374,11 @@ function validate2176(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1900 }, message: "must be >= 1900" });
     }
   }
-  validate2176.errors = vErrors;
+  validate2219.errors = vErrors;
   return errors === 0;
 }
-var checkGetPlanQueryAsOf = validate2177;
-function validate2177(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetPlanQueryAsOf = validate2220;
+function validate2220(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5251,10 +5388,10 @@ function validate2177(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2177.errors = vErrors;
+  validate2220.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuote = validate2251;
+var checkGroupQuote = validate2301;
 var schema594 = { "type": "object", "additionalProperties": false, "required": ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "employees": { "type": "array", "items": { "type": "object", "additionalProperties": false, "properties": { "error": { "$ref": "#/$defs/Note" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "lowestSilver": { "$ref": "#/$defs/Dollars" }, "plan": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" } } }, "allowance": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "affordableCost": { "$ref": "#/$defs/Dollars" }, "isAffordable": { "type": "boolean" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" } } } }, "failedTotal": { "type": "integer", "format": "int32" }, "affordableTotal": { "type": "integer", "format": "int32" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/GroupQuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
 var schema308 = { "type": "object", "additionalProperties": false, "required": ["landscape"], "properties": { "publisher": { "$ref": "#/$defs/Label" }, "date": { "$ref": "#/$defs/Day" }, "landscape": { "type": "string", "enum": ["agrees", "differs", "unchecked"] }, "isEdited": { "type": "boolean" } } };
 function validate173(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
@@ -5784,7 +5921,7 @@ function validate310(data, { instancePath = "", parentData, parentDataProperty, 
   validate310.errors = vErrors;
   return errors === 0;
 }
-function validate2252(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2302(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6160,20 +6297,20 @@ function validate2252(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2252.errors = vErrors;
+  validate2302.errors = vErrors;
   return errors === 0;
 }
-function validate2251(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2301(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2252(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2252.errors : append(vErrors, validate2252.errors);
+  if (!validate2302(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2302.errors : append(vErrors, validate2302.errors);
     errors = vErrors.length;
   }
-  validate2251.errors = vErrors;
+  validate2301.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuoteRequest = validate2258;
+var checkGroupQuoteRequest = validate2308;
 var schema579 = { "type": "object", "additionalProperties": false, "required": ["kind", "employees"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "org": { "$ref": "#/$defs/Org" }, "employees": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/GroupEmployee" } } }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "contribution": { "type": "object", "additionalProperties": false, "properties": { "employee": { "$ref": "#/$defs/Contribution" }, "dependents": { "$ref": "#/$defs/Contribution" } } }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 1000 }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "include": { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["shares"] } } }, "allowance": { "$ref": "#/$defs/MonthlyPrice" } } };
 var schema582 = { "type": "object", "additionalProperties": false, "properties": { "people": { "type": "array", "maxItems": 50, "if": { "minItems": 51 }, "else": { "items": { "type": "object", "additionalProperties": false, "properties": { "age": { "type": "number" }, "usesTobacco": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] } } } } }, "county": { "type": "string", "maxLength": 64 }, "zipCode": { "type": "string", "maxLength": 64 }, "income": { "type": "number" }, "allowance": { "type": "number" } } };
 function validate297(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
@@ -6494,7 +6631,7 @@ function validate206(data, { instancePath = "", parentData, parentDataProperty, 
   validate206.errors = vErrors;
   return errors === 0;
 }
-function validate2259(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2309(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6926,32 +7063,32 @@ function validate2259(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2259.errors = vErrors;
+  validate2309.errors = vErrors;
   return errors === 0;
 }
-function validate2258(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2308(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2259(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2259.errors : append(vErrors, validate2259.errors);
+  if (!validate2309(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2309.errors : append(vErrors, validate2309.errors);
     errors = vErrors.length;
   }
-  validate2258.errors = vErrors;
+  validate2308.errors = vErrors;
   return errors === 0;
 }
-var checkHasLinks = validate2178;
-function validate2178(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkHasLinks = validate2221;
+function validate2221(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
   }
-  validate2178.errors = vErrors;
+  validate2221.errors = vErrors;
   return errors === 0;
 }
-var checkHeaderText = validate2264;
+var checkHeaderText = validate2314;
 var pattern2 = new RegExp("^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$", "u");
-function validate2264(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2314(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -6964,11 +7101,11 @@ function validate2264(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2264.errors = vErrors;
+  validate2314.errors = vErrors;
   return errors === 0;
 }
-var checkHealth = validate2265;
-function validate2265(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkHealth = validate2315;
+function validate2315(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6992,11 +7129,11 @@ function validate2265(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2265.errors = vErrors;
+  validate2315.errors = vErrors;
   return errors === 0;
 }
-var checkHistoryActor = validate2179;
-function validate2179(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkHistoryActor = validate2222;
+function validate2222(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7009,11 +7146,11 @@ function validate2179(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2179.errors = vErrors;
+  validate2222.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyKey = validate2180;
-function validate2180(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyKey = validate2223;
+function validate2223(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7026,11 +7163,11 @@ function validate2180(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2180.errors = vErrors;
+  validate2223.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyReplayed = validate2181;
-function validate2181(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyReplayed = validate2224;
+function validate2224(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
@@ -7039,26 +7176,26 @@ function validate2181(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== true) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: true }, message: "must be equal to constant" });
   }
-  validate2181.errors = vErrors;
+  validate2224.errors = vErrors;
   return errors === 0;
 }
-var checkImportPlansQueryExisting = validate2182;
-var schema1559 = { "type": "string", "enum": ["keep", "replace"] };
-function validate2182(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkImportPlansQueryExisting = validate2225;
+var schema1600 = { "type": "string", "enum": ["keep", "replace"] };
+function validate2225(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "keep" || data === "replace")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1559.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1600.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2182.errors = vErrors;
+  validate2225.errors = vErrors;
   return errors === 0;
 }
-var checkIndexing = validate2266;
+var checkIndexing = validate2316;
 var schema294 = { "type": "object", "additionalProperties": false, "required": ["objectId", "committed", "searchable", "state"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "committed": { "type": "integer", "minimum": 1 }, "searchable": { "type": "integer", "minimum": 0 }, "state": { "type": "string", "enum": ["pending", "searchable", "failed"] }, "reason": { "type": "string" }, "timeline": { "$ref": "#/$defs/Timeline" }, "traceId": { "type": "string", "pattern": "^[0-9a-f]{32}$" } } };
-function validate2267(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2317(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -7206,37 +7343,37 @@ function validate2267(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2267.errors = vErrors;
+  validate2317.errors = vErrors;
   return errors === 0;
 }
-function validate2266(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2316(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2267(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2267.errors : append(vErrors, validate2267.errors);
+  if (!validate2317(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2317.errors : append(vErrors, validate2317.errors);
     errors = vErrors.length;
   }
-  validate2266.errors = vErrors;
+  validate2316.errors = vErrors;
   return errors === 0;
 }
-var checkIndexingState = validate2183;
-var schema1560 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
-function validate2183(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIndexingState = validate2226;
+var schema1601 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
+function validate2226(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "pending" || data === "searchable" || data === "failed")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1560.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1601.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2183.errors = vErrors;
+  validate2226.errors = vErrors;
   return errors === 0;
 }
-var checkJsonPatch = validate2269;
+var checkJsonPatch = validate2319;
 var schema219 = { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "anyOf": [{ "title": "add, replace or test", "type": "object", "required": ["op", "path", "value"], "properties": { "op": { "type": "string", "enum": ["add", "replace", "test"] }, "path": { "$ref": "#/$defs/JsonPointer" }, "value": {} } }, { "title": "remove", "type": "object", "required": ["op", "path"], "properties": { "op": { "type": "string", "const": "remove" }, "path": { "$ref": "#/$defs/JsonPointer" } } }, { "title": "move or copy", "type": "object", "required": ["op", "from", "path"], "properties": { "op": { "type": "string", "enum": ["move", "copy"] }, "from": { "$ref": "#/$defs/JsonPointer" }, "path": { "$ref": "#/$defs/JsonPointer" } } }] } } };
 var pattern94 = new RegExp("^(?:/(?:[^~/]|~[01])*)*$", "u");
-function validate2270(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2320(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7433,21 +7570,21 @@ function validate2270(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2270.errors = vErrors;
+  validate2320.errors = vErrors;
   return errors === 0;
 }
-function validate2269(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2319(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2270(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2270.errors : append(vErrors, validate2270.errors);
+  if (!validate2320(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2320.errors : append(vErrors, validate2320.errors);
     errors = vErrors.length;
   }
-  validate2269.errors = vErrors;
+  validate2319.errors = vErrors;
   return errors === 0;
 }
-var checkLimit = validate2184;
-function validate2184(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkLimit = validate2227;
+function validate2227(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7461,11 +7598,11 @@ function validate2184(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2184.errors = vErrors;
+  validate2227.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAge = validate2185;
-function validate2185(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAge = validate2228;
+function validate2228(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7517,12 +7654,12 @@ function validate2185(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2185.errors = vErrors;
+  validate2228.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAttribute = validate2186;
-var pattern400 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
-function validate2186(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAttribute = validate2229;
+var pattern403 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
+function validate2229(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7555,7 +7692,7 @@ function validate2186(data, { instancePath = "", parentData, parentDataProperty,
           if (data0.length < 6 && func0(data0) < 3) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "minLength", params: { limit: 3 }, message: "must NOT have fewer than 3 characters" });
           }
-          if (!pattern400.test(data0)) {
+          if (!pattern403.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" + '"' });
           }
         } else {
@@ -7576,12 +7713,12 @@ function validate2186(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2186.errors = vErrors;
+  validate2229.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryFacets = validate2187;
-var schema1564 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
-function validate2187(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryFacets = validate2230;
+var schema1605 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
+function validate2230(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7611,7 +7748,7 @@ function validate2187(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "planYear" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "issuer" || data0 === "planType")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1564.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1605.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -7628,12 +7765,12 @@ function validate2187(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2187.errors = vErrors;
+  validate2230.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryInclude = validate2188;
-var schema1565 = { "type": "array", "maxItems": 4, "if": { "minItems": 5 }, "else": { "items": { "type": "string", "enum": ["plan", "total", "meant", "reading"] } } };
-function validate2188(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryInclude = validate2231;
+var schema1606 = { "type": "array", "maxItems": 4, "if": { "minItems": 5 }, "else": { "items": { "type": "string", "enum": ["plan", "total", "meant", "reading"] } } };
+function validate2231(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7663,7 +7800,7 @@ function validate2188(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "plan" || data0 === "total" || data0 === "meant" || data0 === "reading")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1565.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1606.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -7680,11 +7817,11 @@ function validate2188(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2188.errors = vErrors;
+  validate2231.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMarket = validate2189;
-function validate2189(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMarket = validate2232;
+function validate2232(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7738,11 +7875,11 @@ function validate2189(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2189.errors = vErrors;
+  validate2232.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMetalLevel = validate2190;
-function validate2190(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMetalLevel = validate2233;
+function validate2233(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7796,11 +7933,11 @@ function validate2190(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2190.errors = vErrors;
+  validate2233.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryObjectId = validate2191;
-function validate2191(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryObjectId = validate2234;
+function validate2234(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7854,11 +7991,11 @@ function validate2191(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2191.errors = vErrors;
+  validate2234.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanType = validate2192;
-function validate2192(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanType = validate2235;
+function validate2235(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7871,11 +8008,11 @@ function validate2192(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2192.errors = vErrors;
+  validate2235.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanYear = validate2193;
-function validate2193(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanYear = validate2236;
+function validate2236(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7927,25 +8064,25 @@ function validate2193(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2193.errors = vErrors;
+  validate2236.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQuerySort = validate2194;
-var schema1574 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost", "-revision", "relevance"] };
-function validate2194(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQuerySort = validate2237;
+var schema1615 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost", "-revision", "relevance"] };
+function validate2237(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "objectId" || data === "planType" || data === "-planType" || data === "creationDate" || data === "-creationDate" || data === "planName" || data === "-planName" || data === "deductible" || data === "-deductible" || data === "outOfPocketLimit" || data === "-outOfPocketLimit" || data === "serviceCopay" || data === "-serviceCopay" || data === "premium" || data === "yearWithoutCare" || data === "yearWithDiabetes" || data === "yearAtMost" || data === "-revision" || data === "relevance")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1574.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1615.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2194.errors = vErrors;
+  validate2237.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryState = validate2195;
-function validate2195(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryState = validate2238;
+function validate2238(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7993,25 +8130,25 @@ function validate2195(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2195.errors = vErrors;
+  validate2238.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryVariant = validate2196;
-var schema1576 = { "type": "string", "enum": ["standard"] };
-function validate2196(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryVariant = validate2239;
+var schema1617 = { "type": "string", "enum": ["standard"] };
+function validate2239(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "standard")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1576.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1617.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2196.errors = vErrors;
+  validate2239.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryZipCode = validate2197;
-function validate2197(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryZipCode = validate2240;
+function validate2240(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -8027,11 +8164,11 @@ function validate2197(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2197.errors = vErrors;
+  validate2240.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryAge = validate2198;
-function validate2198(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryAge = validate2241;
+function validate2241(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -8045,39 +8182,39 @@ function validate2198(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
     }
   }
-  validate2198.errors = vErrors;
+  validate2241.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryExchange = validate2199;
-var schema1579 = { "type": "string", "enum": ["on", "any"] };
-function validate2199(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryExchange = validate2242;
+var schema1620 = { "type": "string", "enum": ["on", "any"] };
+function validate2242(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "on" || data === "any")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1579.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1620.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2199.errors = vErrors;
+  validate2242.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryMarket = validate2200;
-var schema1580 = { "type": "string", "enum": ["individual", "small-group"] };
-function validate2200(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryMarket = validate2243;
+var schema1621 = { "type": "string", "enum": ["individual", "small-group"] };
+function validate2243(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "individual" || data === "small-group")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1580.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1621.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2200.errors = vErrors;
+  validate2243.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryQuarter = validate2201;
-function validate2201(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryQuarter = validate2244;
+function validate2244(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -8091,11 +8228,11 @@ function validate2201(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2201.errors = vErrors;
+  validate2244.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryWhatIfPercent = validate2202;
-function validate2202(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryWhatIfPercent = validate2245;
+function validate2245(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -8108,12 +8245,12 @@ function validate2202(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate2202.errors = vErrors;
+  validate2245.errors = vErrors;
   return errors === 0;
 }
-var checkLocation = validate2203;
+var checkLocation = validate2246;
 var formats2 = /^(?:[a-z][a-z0-9+\-.]*:)?(?:\/?\/(?:(?:[a-z0-9\-._~!$&'()*+,;=:]|%[0-9a-f]{2})*@)?(?:\[(?:(?:(?:(?:[0-9a-f]{1,4}:){6}|::(?:[0-9a-f]{1,4}:){5}|(?:[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){4}|(?:(?:[0-9a-f]{1,4}:){0,1}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){3}|(?:(?:[0-9a-f]{1,4}:){0,2}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){2}|(?:(?:[0-9a-f]{1,4}:){0,3}[0-9a-f]{1,4})?::[0-9a-f]{1,4}:|(?:(?:[0-9a-f]{1,4}:){0,4}[0-9a-f]{1,4})?::)(?:[0-9a-f]{1,4}:[0-9a-f]{1,4}|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?))|(?:(?:[0-9a-f]{1,4}:){0,5}[0-9a-f]{1,4})?::[0-9a-f]{1,4}|(?:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4})?::)|[Vv][0-9a-f]+\.[a-z0-9\-._~!$&'()*+,;=:]+)\]|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?)|(?:[a-z0-9\-._~!$&'"()*+,;=]|%[0-9a-f]{2})*)(?::\d*)?(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*|\/(?:(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?|(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?(?:\?(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?(?:#(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?$/i;
-function validate2203(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2246(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -8123,11 +8260,11 @@ function validate2203(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2203.errors = vErrors;
+  validate2246.errors = vErrors;
   return errors === 0;
 }
-var checkManifest = validate2272;
-function validate2273(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkManifest = validate2322;
+function validate2323(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -8233,22 +8370,22 @@ function validate2273(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2273.errors = vErrors;
+  validate2323.errors = vErrors;
   return errors === 0;
 }
-function validate2272(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2273(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2273.errors : append(vErrors, validate2273.errors);
+  if (!validate2323(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2323.errors : append(vErrors, validate2323.errors);
     errors = vErrors.length;
   }
-  validate2272.errors = vErrors;
+  validate2322.errors = vErrors;
   return errors === 0;
 }
-var checkMarketDeclaration = validate2275;
+var checkMarketDeclaration = validate2325;
 var schema302 = { "type": "object", "additionalProperties": false, "properties": { "benchmarkPlans": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["kind", "objectIds"], "properties": { "kind": { "type": "string", "enum": ["silver", "dental"] }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "objectIds": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } } } } } }, "optionalPlans": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "zipCodes": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["zipCode", "counties"], "properties": { "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } } } } } }, "crosswalk": { "type": "array", "maxItems": 20000, "if": { "minItems": 20001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["from"], "properties": { "from": { "type": "string", "minLength": 1, "maxLength": 64 }, "to": { "type": "string", "minLength": 1, "maxLength": 64 }, "ageOffTo": { "type": "string", "minLength": 1, "maxLength": 64 }, "reason": { "type": "integer", "minimum": 0, "maximum": 99 }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "zipCodes": { "type": "array", "minItems": 1, "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" } } } } } } }, "sources": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["source"], "properties": { "source": { "$ref": "#/$defs/PlanSource" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "fingerprints": { "type": "array", "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "type": "integer", "minimum": 0, "maximum": 4294967295 } } } } } } } } };
-function validate2276(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2326(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9010,20 +9147,20 @@ function validate2276(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2276.errors = vErrors;
+  validate2326.errors = vErrors;
   return errors === 0;
 }
-function validate2275(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2325(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2276(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2276.errors : append(vErrors, validate2276.errors);
+  if (!validate2326(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2326.errors : append(vErrors, validate2326.errors);
     errors = vErrors.length;
   }
-  validate2275.errors = vErrors;
+  validate2325.errors = vErrors;
   return errors === 0;
 }
-var checkMarketPositions = validate2279;
+var checkMarketPositions = validate2329;
 var schema332 = { "type": "object", "additionalProperties": false, "required": ["state", "planYear", "market", "age", "ratingAreas", "assumptions", "items"], "properties": { "state": { "type": "string" }, "planYear": { "type": "integer", "format": "int32" }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "quarter": { "type": "integer", "format": "int32" }, "age": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "ratingAreas": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["ratingArea", "counties", "benchmarks"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "benchmarks": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["counties"], "properties": { "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "premium": { "$ref": "#/$defs/Dollars" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "objectId": { "type": "string" } } } } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "items": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "positions"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "variant": { "type": "string" }, "positions": { "type": "array", "items": { "$ref": "#/$defs/AreaPosition" } } } } } } };
 var schema336 = { "type": "string", "enum": ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] };
 var schema339 = { "type": "object", "additionalProperties": false, "required": ["ratingArea", "countyCount", "isWholeArea"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "countyCount": { "type": "integer", "format": "int32" }, "isWholeArea": { "type": "boolean" }, "premium": { "$ref": "#/$defs/Dollars" }, "noPremium": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] }, "rank": { "type": "integer", "format": "int32" }, "rankedCount": { "type": "integer", "format": "int32" }, "unpricedCount": { "type": "integer", "format": "int32" }, "aboveLowest": { "$ref": "#/$defs/Dollars" }, "aboveBenchmark": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "type": "number" }, "max": { "type": "number" } } }, "noBenchmark": { "$ref": "#/$defs/NoBenchmarkReason" }, "previous": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "change": { "type": "number" }, "changePercent": { "type": "number" } } } } } };
@@ -9229,7 +9366,7 @@ function validate191(data, { instancePath = "", parentData, parentDataProperty, 
   validate191.errors = vErrors;
   return errors === 0;
 }
-function validate2280(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2330(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9534,21 +9671,21 @@ function validate2280(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2280.errors = vErrors;
+  validate2330.errors = vErrors;
   return errors === 0;
 }
-function validate2279(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2329(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2280(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2280.errors : append(vErrors, validate2280.errors);
+  if (!validate2330(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2330.errors : append(vErrors, validate2330.errors);
     errors = vErrors.length;
   }
-  validate2279.errors = vErrors;
+  validate2329.errors = vErrors;
   return errors === 0;
 }
-var checkMe = validate2285;
-function validate2286(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMe = validate2335;
+function validate2336(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9607,22 +9744,22 @@ function validate2286(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2286.errors = vErrors;
+  validate2336.errors = vErrors;
   return errors === 0;
 }
-function validate2285(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2335(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2286(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2286.errors : append(vErrors, validate2286.errors);
+  if (!validate2336(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2336.errors : append(vErrors, validate2336.errors);
     errors = vErrors.length;
   }
-  validate2285.errors = vErrors;
+  validate2335.errors = vErrors;
   return errors === 0;
 }
-var checkMergePatch = validate2288;
+var checkMergePatch = validate2338;
 var schema217 = { "type": "object", "additionalProperties": true, "properties": { "planType": { "type": ["string", "null"] }, "creationDate": { "type": ["string", "null"] }, "planName": { "type": ["string", "null"] }, "issuer": { "type": ["string", "null"] }, "planYear": { "type": ["integer", "null"] }, "validFrom": { "type": ["string", "null"] }, "validTo": { "type": ["string", "null"] }, "state": { "type": ["string", "null"] }, "market": { "type": ["string", "null"] }, "metalLevel": { "type": ["string", "null"] }, "documents": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "attributes": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "premiums": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "ehbShare": { "type": ["number", "null"] }, "offeredTo": { "type": ["string", "null"] }, "birthCost": { "type": ["number", "null"] }, "diabetesCost": { "type": ["number", "null"] }, "fractureCost": { "type": ["number", "null"] }, "planCostShares": { "type": ["object", "null"], "additionalProperties": true }, "linkedPlanServices": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "benefits": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "custom": { "type": ["object", "null"], "additionalProperties": true } } };
-function validate2288(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2338(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9894,21 +10031,21 @@ function validate2288(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2288.errors = vErrors;
+  validate2338.errors = vErrors;
   return errors === 0;
 }
-var checkMetrics = validate2289;
-function validate2289(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMetrics = validate2339;
+function validate2339(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2289.errors = vErrors;
+  validate2339.errors = vErrors;
   return errors === 0;
 }
-var checkMonthlyPrice = validate2290;
-function validate2290(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMonthlyPrice = validate2340;
+function validate2340(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -9921,21 +10058,21 @@ function validate2290(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate2290.errors = vErrors;
+  validate2340.errors = vErrors;
   return errors === 0;
 }
-var checkNextLink = validate2204;
-function validate2204(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkNextLink = validate2247;
+function validate2247(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2204.errors = vErrors;
+  validate2247.errors = vErrors;
   return errors === 0;
 }
-var checkObjectId = validate2291;
-function validate2291(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkObjectId = validate2341;
+function validate2341(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -9951,11 +10088,11 @@ function validate2291(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2291.errors = vErrors;
+  validate2341.errors = vErrors;
   return errors === 0;
 }
-var checkOrg = validate2292;
-function validate2292(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkOrg = validate2342;
+function validate2342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -9971,14 +10108,14 @@ function validate2292(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2292.errors = vErrors;
+  validate2342.errors = vErrors;
   return errors === 0;
 }
-var checkPipeline = validate2293;
+var checkPipeline = validate2343;
 var schema810 = { "type": "object", "additionalProperties": false, "required": ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "store": { "type": "object", "additionalProperties": false, "properties": { "id": { "type": "string" }, "refusal": { "type": "string" } } }, "generation": { "type": "string" }, "elasticsearch": { "type": "object", "additionalProperties": false, "required": ["nodes"], "properties": { "nodes": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["address", "isUp"], "properties": { "address": { "type": "string" }, "name": { "type": "string" }, "isUp": { "type": "boolean" }, "reason": { "type": "string" } } } }, "health": { "type": "string", "enum": ["green", "yellow", "red"] } } }, "search": { "$ref": "#/$defs/Backlog" }, "history": { "$ref": "#/$defs/Backlog" }, "stream": { "type": "object", "additionalProperties": false, "required": ["entries", "bytes", "limitBytes"], "properties": { "entries": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "oldestAt": { "type": "string", "format": "date-time" }, "newestAt": { "type": "string", "format": "date-time" } } }, "memory": { "type": "object", "additionalProperties": false, "required": ["usedBytes", "warnings"], "properties": { "usedBytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "durability": { "type": "object", "additionalProperties": false, "required": ["evictionPolicy", "appendOnly", "warnings"], "properties": { "evictionPolicy": { "type": "string" }, "appendOnly": { "type": "boolean" }, "fsync": { "type": "string" }, "replicas": { "type": "object", "additionalProperties": false, "required": ["required", "known"], "properties": { "required": { "type": "integer", "minimum": 0 }, "known": { "type": "integer", "minimum": 0 } } }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "clock": { "type": "object", "additionalProperties": false, "required": ["offsetSeconds", "warnings"], "properties": { "offsetSeconds": { "type": "number" }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "settings": { "type": "object", "additionalProperties": false, "required": ["warnings"], "properties": { "warnings": { "type": "array", "items": { "type": "string" } } } }, "rebuild": { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "plans", "rejected"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejected": { "type": "integer", "minimum": 0 } } }, "relay": { "type": "object", "additionalProperties": false, "properties": { "waiting": { "type": "integer", "minimum": 0 }, "oldestAt": { "type": "string", "format": "date-time" }, "oldestAgeSeconds": { "type": "number", "minimum": 0 } } }, "broker": { "type": "object", "additionalProperties": false, "required": ["observedAt", "queues", "deadLetters"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "queues": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "messages"], "properties": { "name": { "type": "string" }, "messages": { "type": "integer", "minimum": 0 } } } }, "deadLetters": { "type": "integer", "minimum": 0 } } }, "deadLetters": { "type": "object", "additionalProperties": false, "required": ["stored", "bytes", "redriving"], "properties": { "stored": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "redriving": { "type": "integer", "minimum": 0 } } }, "pauses": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["process", "part", "reason", "since", "seenAt"], "properties": { "process": { "type": "string" }, "part": { "type": "string" }, "reason": { "type": "string" }, "since": { "type": "string", "format": "date-time" }, "seenAt": { "type": "string", "format": "date-time" } } } }, "historyLost": { "type": "object", "additionalProperties": false, "required": ["foundAt", "before"], "properties": { "foundAt": { "type": "string", "format": "date-time" }, "before": { "type": "string", "format": "date-time" } } }, "drift": { "type": "object", "additionalProperties": false, "required": ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "buckets": { "type": "integer", "minimum": 0 }, "plans": { "type": "integer", "minimum": 0 }, "documents": { "type": "integer", "minimum": 0 }, "behind": { "type": "integer", "minimum": 0 }, "repairs": { "type": "integer", "minimum": 0 } } } } };
 var schema814 = { "type": "string", "enum": ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
 var pattern212 = new RegExp("^[0-9]{1,16}$", "u");
-function validate2294(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2344(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11012,20 +11149,20 @@ function validate2294(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2294.errors = vErrors;
+  validate2344.errors = vErrors;
   return errors === 0;
 }
-function validate2293(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2343(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2294(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2294.errors : append(vErrors, validate2294.errors);
+  if (!validate2344(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2344.errors : append(vErrors, validate2344.errors);
     errors = vErrors.length;
   }
-  validate2293.errors = vErrors;
+  validate2343.errors = vErrors;
   return errors === 0;
 }
-var checkPlaces = validate2296;
+var checkPlaces = validate2346;
 function validate342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -11138,7 +11275,7 @@ function validate342(data, { instancePath = "", parentData, parentDataProperty, 
   validate342.errors = vErrors;
   return errors === 0;
 }
-function validate2297(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2347(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11202,21 +11339,21 @@ function validate2297(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2297.errors = vErrors;
+  validate2347.errors = vErrors;
   return errors === 0;
 }
-function validate2296(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2346(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2297(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2297.errors : append(vErrors, validate2297.errors);
+  if (!validate2347(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2347.errors : append(vErrors, validate2347.errors);
     errors = vErrors.length;
   }
-  validate2296.errors = vErrors;
+  validate2346.errors = vErrors;
   return errors === 0;
 }
-var checkPlan = validate2300;
-function validate2301(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlan = validate2350;
+function validate2351(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11766,31 +11903,31 @@ function validate2301(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2301.errors = vErrors;
+  validate2351.errors = vErrors;
   return errors === 0;
 }
-function validate2300(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2350(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2301(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2301.errors : append(vErrors, validate2301.errors);
+  if (!validate2351(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2351.errors : append(vErrors, validate2351.errors);
     errors = vErrors.length;
   }
-  validate2300.errors = vErrors;
+  validate2350.errors = vErrors;
   return errors === 0;
 }
-var checkPlanMerge = validate2308;
-function validate2308(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanMerge = validate2358;
+function validate2358(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {} else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2308.errors = vErrors;
+  validate2358.errors = vErrors;
   return errors === 0;
 }
-var checkPlanObject = validate2309;
-function validate2310(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanObject = validate2359;
+function validate2360(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -11862,20 +11999,20 @@ function validate2310(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
   }
-  validate2310.errors = vErrors;
+  validate2360.errors = vErrors;
   return errors === 0;
 }
-function validate2309(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2359(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2310(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2310.errors : append(vErrors, validate2310.errors);
+  if (!validate2360(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2360.errors : append(vErrors, validate2360.errors);
     errors = vErrors.length;
   }
-  validate2309.errors = vErrors;
+  validate2359.errors = vErrors;
   return errors === 0;
 }
-var checkPlanPage = validate2317;
+var checkPlanPage = validate2367;
 var schema632 = { "type": "object", "additionalProperties": false, "required": ["objectId", "_org", "planType", "creationDate", "revision", "etag"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "planType": { "type": "string" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "state": { "type": "string" }, "metalLevel": { "type": "string" }, "deductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "serviceCopay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "premium": { "$ref": "#/$defs/Amount" }, "yearWithoutCare": { "$ref": "#/$defs/Amount" }, "yearWithDiabetes": { "$ref": "#/$defs/Amount" }, "yearAtMost": { "$ref": "#/$defs/Amount" }, "plan": { "$ref": "#/$defs/Plan" }, "highlights": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string" } } } } };
 function validate321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -12738,7 +12875,7 @@ function validate324(data, { instancePath = "", parentData, parentDataProperty, 
   validate324.errors = vErrors;
   return errors === 0;
 }
-function validate2318(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2368(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13316,20 +13453,20 @@ function validate2318(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2318.errors = vErrors;
+  validate2368.errors = vErrors;
   return errors === 0;
 }
-function validate2317(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2367(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2318(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2318.errors : append(vErrors, validate2318.errors);
+  if (!validate2368(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2368.errors : append(vErrors, validate2368.errors);
     errors = vErrors.length;
   }
-  validate2317.errors = vErrors;
+  validate2367.errors = vErrors;
   return errors === 0;
 }
-var checkPlanRevisionPage = validate2322;
+var checkPlanRevisionPage = validate2372;
 var schema733 = { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "operation", "at", "actor", "_org"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "$ref": "#/$defs/RevisionOperation" }, "at": { "type": "string", "format": "date-time" }, "actor": { "$ref": "#/$defs/Actor" }, "actorName": { "$ref": "#/$defs/ActorName" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "_org": { "$ref": "#/$defs/RevisionOrg" }, "base": { "$ref": "#/$defs/RevisionBase" }, "copyOf": { "$ref": "#/$defs/RevisionCopyOf" }, "marks": { "$ref": "#/$defs/Marks" } } };
 var schema711 = { "type": "string", "enum": ["create", "replace", "patch", "delete", "repair"] };
 var pattern100 = new RegExp("^[a-z][a-z-]{0,31}$", "u");
@@ -13512,7 +13649,7 @@ function validate368(data, { instancePath = "", parentData, parentDataProperty, 
   validate368.errors = vErrors;
   return errors === 0;
 }
-function validate2323(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2373(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13576,21 +13713,490 @@ function validate2323(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2323.errors = vErrors;
+  validate2373.errors = vErrors;
   return errors === 0;
 }
-function validate2322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2372(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2323(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2323.errors : append(vErrors, validate2323.errors);
+  if (!validate2373(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2373.errors : append(vErrors, validate2373.errors);
     errors = vErrors.length;
   }
-  validate2322.errors = vErrors;
+  validate2372.errors = vErrors;
   return errors === 0;
 }
-var checkPosition = validate2326;
-function validate2326(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanSearch = validate2376;
+function validate2376(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {} else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate2376.errors = vErrors;
+  return errors === 0;
+}
+var checkPlanSearchCount = validate2377;
+function validate2106(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.shard === undefined || !func3.call(data, "shard")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "shard" }, message: "must have required property '" + "shard" + "'" });
+    }
+    if (data.index === undefined || !func3.call(data, "index")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "index" }, message: "must have required property '" + "index" + "'" });
+    }
+    if (data.reason === undefined || !func3.call(data, "reason")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "reason" }, message: "must have required property '" + "reason" + "'" });
+    }
+    if (data.shard !== undefined && func3.call(data, "shard")) {
+      let data0 = data.shard;
+      if (!(typeof data0 == "number" && (!(data0 % 1) && !isNaN(data0)) && isFinite(data0))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/shard", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data0 == "number" && isFinite(data0)) {
+        if (!formats24.validate(data0)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/shard", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' });
+        }
+      }
+    }
+    if (data.index !== undefined && func3.call(data, "index")) {
+      if (typeof data.index !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/index", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data.reason !== undefined && func3.call(data, "reason")) {
+      let data2 = data.reason;
+      if (data2 && typeof data2 == "object" && !Array.isArray(data2)) {
+        if (data2.type === undefined || !func3.call(data2, "type")) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason", keyword: "required", params: { missingProperty: "type" }, message: "must have required property '" + "type" + "'" });
+        }
+        if (data2.reason === undefined || !func3.call(data2, "reason")) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason", keyword: "required", params: { missingProperty: "reason" }, message: "must have required property '" + "reason" + "'" });
+        }
+        if (data2.type !== undefined && func3.call(data2, "type")) {
+          if (typeof data2.type !== "string") {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason/type", keyword: "type", params: { type: "string" }, message: "must be string" });
+          }
+        }
+        if (data2.reason !== undefined && func3.call(data2, "reason")) {
+          if (typeof data2.reason !== "string") {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason/reason", keyword: "type", params: { type: "string" }, message: "must be string" });
+          }
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/reason", keyword: "type", params: { type: "object" }, message: "must be object" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate2106.errors = vErrors;
+  return errors === 0;
+}
+function validate2105(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.total === undefined || !func3.call(data, "total")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "total" }, message: "must have required property '" + "total" + "'" });
+    }
+    if (data.successful === undefined || !func3.call(data, "successful")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "successful" }, message: "must have required property '" + "successful" + "'" });
+    }
+    if (data.skipped === undefined || !func3.call(data, "skipped")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "skipped" }, message: "must have required property '" + "skipped" + "'" });
+    }
+    if (data.failed === undefined || !func3.call(data, "failed")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "failed" }, message: "must have required property '" + "failed" + "'" });
+    }
+    if (data.total !== undefined && func3.call(data, "total")) {
+      let data0 = data.total;
+      if (!(typeof data0 == "number" && (!(data0 % 1) && !isNaN(data0)) && isFinite(data0))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/total", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data0 == "number" && isFinite(data0)) {
+        if (!formats24.validate(data0)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/total", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' });
+        }
+      }
+    }
+    if (data.successful !== undefined && func3.call(data, "successful")) {
+      let data1 = data.successful;
+      if (!(typeof data1 == "number" && (!(data1 % 1) && !isNaN(data1)) && isFinite(data1))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/successful", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data1 == "number" && isFinite(data1)) {
+        if (!formats24.validate(data1)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/successful", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' });
+        }
+      }
+    }
+    if (data.skipped !== undefined && func3.call(data, "skipped")) {
+      let data2 = data.skipped;
+      if (!(typeof data2 == "number" && (!(data2 % 1) && !isNaN(data2)) && isFinite(data2))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/skipped", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data2 == "number" && isFinite(data2)) {
+        if (!formats24.validate(data2)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/skipped", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' });
+        }
+      }
+    }
+    if (data.failed !== undefined && func3.call(data, "failed")) {
+      let data3 = data.failed;
+      if (!(typeof data3 == "number" && (!(data3 % 1) && !isNaN(data3)) && isFinite(data3))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/failed", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+      if (typeof data3 == "number" && isFinite(data3)) {
+        if (!formats24.validate(data3)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/failed", keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' });
+        }
+      }
+    }
+    if (data.failures !== undefined && func3.call(data, "failures")) {
+      let data4 = data.failures;
+      if (Array.isArray(data4)) {
+        const len0 = data4.length;
+        for (let i0 = 0;i0 < len0; i0++) {
+          if (!validate2106(data4[i0], { instancePath: instancePath + "/failures/" + i0, parentData: data4, parentDataProperty: i0, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate2106.errors : append(vErrors, validate2106.errors);
+            errors = vErrors.length;
+          }
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/failures", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate2105.errors = vErrors;
+  return errors === 0;
+}
+function validate2378(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.count === undefined || !func3.call(data, "count")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "count" }, message: "must have required property '" + "count" + "'" });
+    }
+    if (data._shards === undefined || !func3.call(data, "_shards")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "_shards" }, message: "must have required property '" + "_shards" + "'" });
+    }
+    if (data.count !== undefined && func3.call(data, "count")) {
+      let data0 = data.count;
+      if (!(typeof data0 == "number" && (!(data0 % 1) && !isNaN(data0)) && isFinite(data0))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/count", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+    }
+    if (data.terminated_early !== undefined && func3.call(data, "terminated_early")) {
+      if (typeof data.terminated_early !== "boolean") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/terminated_early", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
+      }
+    }
+    if (data._shards !== undefined && func3.call(data, "_shards")) {
+      if (!validate2105(data._shards, { instancePath: instancePath + "/_shards", parentData: data, parentDataProperty: "_shards", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate2105.errors : append(vErrors, validate2105.errors);
+        errors = vErrors.length;
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate2378.errors = vErrors;
+  return errors === 0;
+}
+function validate2377(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2378(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2378.errors : append(vErrors, validate2378.errors);
+    errors = vErrors.length;
+  }
+  validate2377.errors = vErrors;
+  return errors === 0;
+}
+var checkPlanSearchLines = validate2381;
+function validate2381(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (typeof data !== "string") {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
+  }
+  validate2381.errors = vErrors;
+  return errors === 0;
+}
+var checkPlanSearchResult = validate2382;
+var schema1446 = { "type": "object", "required": ["hits"], "properties": { "total": { "$ref": "#/$defs/SearchTotal" }, "max_score": { "type": ["number", "null"] }, "hits": { "type": "array", "items": { "$ref": "#/$defs/PlanSearchHit" } } } };
+var schema1447 = { "type": "object", "additionalProperties": false, "required": ["value", "relation"], "properties": { "value": { "type": "integer", "minimum": 0 }, "relation": { "type": "string", "enum": ["eq", "gte"] } } };
+var schema1448 = { "type": "object", "required": ["_index", "_id", "_version"], "properties": { "_index": { "type": "string" }, "_id": { "$ref": "#/$defs/ObjectId" }, "_version": { "type": "integer" }, "_score": { "type": ["number", "null"] }, "_source": { "type": "object", "additionalProperties": true }, "sort": { "type": "array", "items": {} }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "inner_hits": { "type": "object", "additionalProperties": true } } };
+function validate2110(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data._index === undefined || !func3.call(data, "_index")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "_index" }, message: "must have required property '" + "_index" + "'" });
+    }
+    if (data._id === undefined || !func3.call(data, "_id")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "_id" }, message: "must have required property '" + "_id" + "'" });
+    }
+    if (data._version === undefined || !func3.call(data, "_version")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "_version" }, message: "must have required property '" + "_version" + "'" });
+    }
+    if (data._index !== undefined && func3.call(data, "_index")) {
+      if (typeof data._index !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/_index", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data._id !== undefined && func3.call(data, "_id")) {
+      let data1 = data._id;
+      if (typeof data1 === "string") {
+        if (data1.length > 128 && func0(data1) > 128) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/_id", keyword: "maxLength", params: { limit: 128 }, message: "must NOT have more than 128 characters" });
+        }
+        if (data1.length < 2 && func0(data1) < 1) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/_id", keyword: "minLength", params: { limit: 1 }, message: "must NOT have fewer than 1 characters" });
+        }
+        if (!pattern0.test(data1)) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/_id", keyword: "pattern", params: { pattern: "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" }, message: 'must match pattern "' + "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$" + '"' });
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/_id", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
+    if (data._version !== undefined && func3.call(data, "_version")) {
+      let data2 = data._version;
+      if (!(typeof data2 == "number" && (!(data2 % 1) && !isNaN(data2)) && isFinite(data2))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/_version", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+    }
+    if (data._score !== undefined && func3.call(data, "_score")) {
+      let data3 = data._score;
+      if (!(typeof data3 == "number" && isFinite(data3)) && data3 !== null) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/_score", keyword: "type", params: { type: schema1448.properties._score.type }, message: "must be number,null" });
+      }
+    }
+    if (data._source !== undefined && func3.call(data, "_source")) {
+      let data4 = data._source;
+      if (data4 && typeof data4 == "object" && !Array.isArray(data4)) {} else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/_source", keyword: "type", params: { type: "object" }, message: "must be object" });
+      }
+    }
+    if (data.sort !== undefined && func3.call(data, "sort")) {
+      if (!Array.isArray(data.sort)) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+    if (data.highlight !== undefined && func3.call(data, "highlight")) {
+      let data6 = data.highlight;
+      if (data6 && typeof data6 == "object" && !Array.isArray(data6)) {
+        for (const key0 of Object.keys(data6)) {
+          let data7 = data6[key0];
+          if (Array.isArray(data7)) {
+            const len0 = data7.length;
+            for (let i0 = 0;i0 < len0; i0++) {
+              if (typeof data7[i0] !== "string") {
+                errors = (vErrors ??= []).push({ instancePath: instancePath + "/highlight/" + key0.replace(/~/g, "~0").replace(/\//g, "~1") + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
+              }
+            }
+          } else {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/highlight/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), keyword: "type", params: { type: "array" }, message: "must be array" });
+          }
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/highlight", keyword: "type", params: { type: "object" }, message: "must be object" });
+      }
+    }
+    if (data.inner_hits !== undefined && func3.call(data, "inner_hits")) {
+      let data9 = data.inner_hits;
+      if (data9 && typeof data9 == "object" && !Array.isArray(data9)) {} else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/inner_hits", keyword: "type", params: { type: "object" }, message: "must be object" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate2110.errors = vErrors;
+  return errors === 0;
+}
+function validate2109(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.hits === undefined || !func3.call(data, "hits")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "hits" }, message: "must have required property '" + "hits" + "'" });
+    }
+    if (data.total !== undefined && func3.call(data, "total")) {
+      let data0 = data.total;
+      if (data0 && typeof data0 == "object" && !Array.isArray(data0)) {
+        if (data0.value === undefined || !func3.call(data0, "value")) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/total", keyword: "required", params: { missingProperty: "value" }, message: "must have required property '" + "value" + "'" });
+        }
+        if (data0.relation === undefined || !func3.call(data0, "relation")) {
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/total", keyword: "required", params: { missingProperty: "relation" }, message: "must have required property '" + "relation" + "'" });
+        }
+        for (const key0 of Object.keys(data0)) {
+          if (!(key0 === "value" || key0 === "relation")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total", keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["value", "relation"] }, message: "must NOT have additional properties" });
+          }
+        }
+        if (data0.value !== undefined && func3.call(data0, "value")) {
+          let data1 = data0.value;
+          if (!(typeof data1 == "number" && (!(data1 % 1) && !isNaN(data1)) && isFinite(data1))) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/value", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+          }
+          if (typeof data1 == "number" && isFinite(data1)) {
+            if (data1 < 0 || isNaN(data1)) {
+              errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/value", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
+            }
+          }
+        }
+        if (data0.relation !== undefined && func3.call(data0, "relation")) {
+          let data2 = data0.relation;
+          if (typeof data2 !== "string") {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "type", params: { type: "string" }, message: "must be string" });
+          }
+          if (!(data2 === "eq" || data2 === "gte")) {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1447.properties.relation.enum }, message: "must be equal to one of the allowed values" });
+          }
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/total", keyword: "type", params: { type: "object" }, message: "must be object" });
+      }
+    }
+    if (data.max_score !== undefined && func3.call(data, "max_score")) {
+      let data3 = data.max_score;
+      if (!(typeof data3 == "number" && isFinite(data3)) && data3 !== null) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/max_score", keyword: "type", params: { type: schema1446.properties.max_score.type }, message: "must be number,null" });
+      }
+    }
+    if (data.hits !== undefined && func3.call(data, "hits")) {
+      let data4 = data.hits;
+      if (Array.isArray(data4)) {
+        const len0 = data4.length;
+        for (let i0 = 0;i0 < len0; i0++) {
+          if (!validate2110(data4[i0], { instancePath: instancePath + "/hits/" + i0, parentData: data4, parentDataProperty: i0, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate2110.errors : append(vErrors, validate2110.errors);
+            errors = vErrors.length;
+          }
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/hits", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate2109.errors = vErrors;
+  return errors === 0;
+}
+function validate2383(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.took === undefined || !func3.call(data, "took")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "took" }, message: "must have required property '" + "took" + "'" });
+    }
+    if (data.timed_out === undefined || !func3.call(data, "timed_out")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "timed_out" }, message: "must have required property '" + "timed_out" + "'" });
+    }
+    if (data._shards === undefined || !func3.call(data, "_shards")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "_shards" }, message: "must have required property '" + "_shards" + "'" });
+    }
+    if (data.hits === undefined || !func3.call(data, "hits")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "hits" }, message: "must have required property '" + "hits" + "'" });
+    }
+    if (data.took !== undefined && func3.call(data, "took")) {
+      let data0 = data.took;
+      if (!(typeof data0 == "number" && (!(data0 % 1) && !isNaN(data0)) && isFinite(data0))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/took", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+    }
+    if (data.timed_out !== undefined && func3.call(data, "timed_out")) {
+      if (typeof data.timed_out !== "boolean") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/timed_out", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
+      }
+    }
+    if (data.terminated_early !== undefined && func3.call(data, "terminated_early")) {
+      if (typeof data.terminated_early !== "boolean") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/terminated_early", keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
+      }
+    }
+    if (data._shards !== undefined && func3.call(data, "_shards")) {
+      if (!validate2105(data._shards, { instancePath: instancePath + "/_shards", parentData: data, parentDataProperty: "_shards", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate2105.errors : append(vErrors, validate2105.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.hits !== undefined && func3.call(data, "hits")) {
+      if (!validate2109(data.hits, { instancePath: instancePath + "/hits", parentData: data, parentDataProperty: "hits", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate2109.errors : append(vErrors, validate2109.errors);
+        errors = vErrors.length;
+      }
+    }
+    if (data.aggregations !== undefined && func3.call(data, "aggregations")) {
+      let data5 = data.aggregations;
+      if (data5 && typeof data5 == "object" && !Array.isArray(data5)) {} else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/aggregations", keyword: "type", params: { type: "object" }, message: "must be object" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate2383.errors = vErrors;
+  return errors === 0;
+}
+function validate2382(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2383(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2383.errors : append(vErrors, validate2383.errors);
+    errors = vErrors.length;
+  }
+  validate2382.errors = vErrors;
+  return errors === 0;
+}
+var checkPlanSearchResults = validate2387;
+function validate2387(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (data && typeof data == "object" && !Array.isArray(data)) {
+    if (data.took === undefined || !func3.call(data, "took")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "took" }, message: "must have required property '" + "took" + "'" });
+    }
+    if (data.responses === undefined || !func3.call(data, "responses")) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "responses" }, message: "must have required property '" + "responses" + "'" });
+    }
+    if (data.took !== undefined && func3.call(data, "took")) {
+      let data0 = data.took;
+      if (!(typeof data0 == "number" && (!(data0 % 1) && !isNaN(data0)) && isFinite(data0))) {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/took", keyword: "type", params: { type: "integer" }, message: "must be integer" });
+      }
+    }
+    if (data.responses !== undefined && func3.call(data, "responses")) {
+      let data1 = data.responses;
+      if (Array.isArray(data1)) {
+        const len0 = data1.length;
+        for (let i0 = 0;i0 < len0; i0++) {
+          let data2 = data1[i0];
+          if (data2 && typeof data2 == "object" && !Array.isArray(data2)) {} else {
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/responses/" + i0, keyword: "type", params: { type: "object" }, message: "must be object" });
+          }
+        }
+      } else {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/responses", keyword: "type", params: { type: "array" }, message: "must be array" });
+      }
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
+  }
+  validate2387.errors = vErrors;
+  return errors === 0;
+}
+var checkPosition = validate2388;
+function validate2388(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -13600,11 +14206,11 @@ function validate2326(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2326.errors = vErrors;
+  validate2388.errors = vErrors;
   return errors === 0;
 }
-var checkPrefer = validate2205;
-function validate2205(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPrefer = validate2248;
+function validate2248(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -13614,10 +14220,10 @@ function validate2205(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2205.errors = vErrors;
+  validate2248.errors = vErrors;
   return errors === 0;
 }
-var checkProblem = validate2327;
+var checkProblem = validate2389;
 var formats0 = require_formats().fullFormats.uri;
 function validate137(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -13666,7 +14272,7 @@ function validate137(data, { instancePath = "", parentData, parentDataProperty, 
   validate137.errors = vErrors;
   return errors === 0;
 }
-function validate2328(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2390(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13806,20 +14412,20 @@ function validate2328(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2328.errors = vErrors;
+  validate2390.errors = vErrors;
   return errors === 0;
 }
-function validate2327(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2389(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2328(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2328.errors : append(vErrors, validate2328.errors);
+  if (!validate2390(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2390.errors : append(vErrors, validate2390.errors);
     errors = vErrors.length;
   }
-  validate2327.errors = vErrors;
+  validate2389.errors = vErrors;
   return errors === 0;
 }
-var checkQuote = validate2331;
+var checkQuote = validate2393;
 var schema423 = { "type": "object", "additionalProperties": false, "required": ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "months": { "type": "integer", "format": "int32", "minimum": 1, "maximum": 12 }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "state": { "type": "string" }, "needsZipCode": { "type": "boolean" }, "source": { "$ref": "#/$defs/PlanSource" }, "subsidy": { "$ref": "#/$defs/Subsidy" }, "people": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["program", "isQuoted"], "properties": { "program": { "$ref": "#/$defs/Program" }, "isQuoted": { "type": "boolean" }, "hasAffordableOffer": { "type": "boolean" } } } }, "familyTier": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/QuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "picks": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["lowest", "item"], "properties": { "lowest": { "type": "array", "items": { "type": "string", "enum": ["yearlyCost", "netPremium", "worstCase", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "isReducedSilver": { "type": "boolean" }, "item": { "$ref": "#/$defs/QuoteItem" } } } } }, "byIncome": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/PlanByIncome" } } }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "facets": { "type": "object", "additionalProperties": false, "required": ["metalLevel", "planType", "issuer", "features"], "properties": { "metalLevel": { "$ref": "#/$defs/FacetValues" }, "planType": { "$ref": "#/$defs/FacetValues" }, "issuer": { "$ref": "#/$defs/FacetValues" }, "features": { "$ref": "#/$defs/FacetValues" } } }, "careYears": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "label", "care"], "properties": { "name": { "type": "string" }, "label": { "type": "string" }, "care": { "type": "array", "items": { "$ref": "#/$defs/Care" } } } } }, "defaultPrices": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["service", "name", "price"], "properties": { "service": { "type": "string" }, "name": { "type": "string" }, "price": { "$ref": "#/$defs/Dollars" } } } }, "renewal": { "$ref": "#/$defs/Renewal" }, "previousPlans": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "variantNames": { "type": "array", "items": { "type": "string" } }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
 var schema360 = { "type": "string", "enum": ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
 var schema425 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], "properties": { "status": { "$ref": "#/$defs/SubsidyStatus" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "detail": { "type": "string" }, "credit": { "$ref": "#/$defs/Dollars" }, "benchmark": { "$ref": "#/$defs/Dollars" }, "benchmarkPlan": { "type": "string" }, "silverPlanCount": { "type": "integer", "format": "int32" }, "issuerCount": { "type": "integer", "format": "int32" }, "povertyLine": { "$ref": "#/$defs/Dollars" }, "povertyPercent": { "type": "integer", "format": "int32" }, "incomeFloor": { "$ref": "#/$defs/Dollars" }, "isCoverageGap": { "$ref": "#/$defs/IsCoverageGap" }, "incomeLimit": { "$ref": "#/$defs/Dollars" }, "applicablePercentage": { "type": "number" }, "yearlyContribution": { "$ref": "#/$defs/Dollars" }, "monthlyContribution": { "$ref": "#/$defs/Dollars" }, "silverVariant": { "type": "string" }, "silverVariantLabel": { "type": "string" }, "steps": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["code", "text", "source"], "properties": { "code": { "type": "string" }, "text": { "type": "string" }, "values": { "$ref": "#/$defs/TextValues" }, "source": { "type": "string" } } } } } };
@@ -15506,7 +16112,7 @@ function validate255(data, { instancePath = "", parentData, parentDataProperty, 
   validate255.errors = vErrors;
   return errors === 0;
 }
-function validate2332(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2394(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -16414,20 +17020,20 @@ function validate2332(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2332.errors = vErrors;
+  validate2394.errors = vErrors;
   return errors === 0;
 }
-function validate2331(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2393(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2332(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2332.errors : append(vErrors, validate2332.errors);
+  if (!validate2394(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2394.errors : append(vErrors, validate2394.errors);
     errors = vErrors.length;
   }
-  validate2331.errors = vErrors;
+  validate2393.errors = vErrors;
   return errors === 0;
 }
-var checkQuoteRequest = validate2342;
+var checkQuoteRequest = validate2404;
 var schema353 = { "type": "object", "additionalProperties": false, "required": ["people"], "properties": { "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "org": { "$ref": "#/$defs/Org" }, "income": { "type": "number", "minimum": 0, "maximum": 1e8 }, "monthlyIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "jobOffer": { "type": "object", "additionalProperties": false, "required": ["employee"], "properties": { "employee": { "type": "integer", "minimum": 0, "maximum": 19 }, "employeePremium": { "$ref": "#/$defs/MonthlyPrice" }, "familyPremium": { "$ref": "#/$defs/MonthlyPrice" } } }, "householdSize": { "type": "integer", "minimum": 1, "maximum": 50 }, "people": { "type": "array", "minItems": 1, "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/QuotePerson" } } }, "benchmark": { "$ref": "#/$defs/MonthlyPrice" }, "credit": { "$ref": "#/$defs/MonthlyPrice" }, "currentPlan": { "$ref": "#/$defs/ObjectId" }, "previousIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "hasCatastrophicExemption": { "type": "boolean" }, "coverage": { "type": "string", "enum": ["medical", "dental"] }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "sort": { "type": "string", "enum": ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit", "expectedYearlyCost"] }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 200 }, "include": { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["facets", "careYears", "previousPlans", "picks", "expectedCost", "byIncome"] } } } } };
 var schema359 = { "type": "object", "additionalProperties": false, "required": ["age"], "properties": { "age": { "type": "integer", "minimum": 0, "maximum": 120 }, "needsCoverage": { "type": "boolean" }, "hasOtherPlan": { "type": "boolean" }, "isCreditEligible": { "type": "boolean" }, "wasCreditEligible": { "type": "boolean" }, "isPregnant": { "type": "boolean" }, "usesTobacco": { "type": "boolean" }, "isTribalMember": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] }, "program": { "$ref": "#/$defs/Program" }, "pastUse": { "type": "string", "enum": ["low", "medium", "high"] }, "careYear": { "$ref": "#/$defs/CareYearName" }, "care": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "$ref": "#/$defs/Care" } } }, "drugs": { "type": "array", "maxItems": 30, "if": { "minItems": 31 }, "else": { "items": { "$ref": "#/$defs/Prescription" } } } } };
 var schema361 = { "type": "string", "enum": ["low", "medium", "high", "diabetes", "birth"] };
@@ -16683,7 +17289,7 @@ function validate200(data, { instancePath = "", parentData, parentDataProperty, 
   validate200.errors = vErrors;
   return errors === 0;
 }
-function validate2343(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2405(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17140,22 +17746,22 @@ function validate2343(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2343.errors = vErrors;
+  validate2405.errors = vErrors;
   return errors === 0;
 }
-function validate2342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2404(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2343(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2343.errors : append(vErrors, validate2343.errors);
+  if (!validate2405(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2405.errors : append(vErrors, validate2405.errors);
     errors = vErrors.length;
   }
-  validate2342.errors = vErrors;
+  validate2404.errors = vErrors;
   return errors === 0;
 }
-var checkRebuild = validate2347;
+var checkRebuild = validate2409;
 var schema823 = { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "generation": { "type": "string" }, "mapping": { "type": "string" }, "startedBy": { "$ref": "#/$defs/Actor" }, "requestedAt": { "type": "string", "format": "date-time" }, "beganAt": { "type": "string", "format": "date-time" }, "endedAt": { "type": "string", "format": "date-time" }, "outcome": { "type": "string", "enum": ["finished", "failed", "abandoned"] }, "reason": { "type": "string" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejections": { "type": "object", "additionalProperties": false, "required": ["count", "isComplete", "items"], "properties": { "count": { "type": "integer", "minimum": 0 }, "isComplete": { "type": "boolean" }, "items": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "reason"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "reason": { "type": "string" } } } } } } } } };
-function validate2348(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2410(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17437,21 +18043,21 @@ function validate2348(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2348.errors = vErrors;
+  validate2410.errors = vErrors;
   return errors === 0;
 }
-function validate2347(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2409(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2348(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2348.errors : append(vErrors, validate2348.errors);
+  if (!validate2410(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2410.errors : append(vErrors, validate2410.errors);
     errors = vErrors.length;
   }
-  validate2347.errors = vErrors;
+  validate2409.errors = vErrors;
   return errors === 0;
 }
-var checkRebuildId = validate2350;
-function validate2350(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRebuildId = validate2412;
+function validate2412(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -17461,11 +18067,11 @@ function validate2350(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2350.errors = vErrors;
+  validate2412.errors = vErrors;
   return errors === 0;
 }
-var checkRedriveCount = validate2351;
-function validate2351(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRedriveCount = validate2413;
+function validate2413(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17491,11 +18097,11 @@ function validate2351(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2351.errors = vErrors;
+  validate2413.errors = vErrors;
   return errors === 0;
 }
-var checkRetryAfter = validate2206;
-function validate2206(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRetryAfter = validate2249;
+function validate2249(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -17506,12 +18112,12 @@ function validate2206(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2206.errors = vErrors;
+  validate2249.errors = vErrors;
   return errors === 0;
 }
-var checkRevision = validate2352;
+var checkRevision = validate2414;
 var schema767 = { "type": "object", "additionalProperties": false, "required": ["revision", "operation", "at", "actor", "_org", "plan"], "properties": { "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "$ref": "#/$defs/RevisionOperation" }, "at": { "type": "string", "format": "date-time" }, "actor": { "$ref": "#/$defs/Actor" }, "actorName": { "$ref": "#/$defs/ActorName" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "_org": { "$ref": "#/$defs/RevisionOrg" }, "base": { "$ref": "#/$defs/RevisionBase" }, "copyOf": { "$ref": "#/$defs/RevisionCopyOf" }, "marks": { "$ref": "#/$defs/Marks" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
-function validate2353(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2415(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17718,21 +18324,21 @@ function validate2353(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2353.errors = vErrors;
+  validate2415.errors = vErrors;
   return errors === 0;
 }
-function validate2352(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2414(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2353(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2353.errors : append(vErrors, validate2353.errors);
+  if (!validate2415(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2415.errors : append(vErrors, validate2415.errors);
     errors = vErrors.length;
   }
-  validate2352.errors = vErrors;
+  validate2414.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionNumber = validate2357;
-function validate2357(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionNumber = validate2419;
+function validate2419(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -17746,11 +18352,11 @@ function validate2357(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2357.errors = vErrors;
+  validate2419.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionOperation = validate2358;
-function validate2358(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionOperation = validate2420;
+function validate2420(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -17759,10 +18365,10 @@ function validate2358(data, { instancePath = "", parentData, parentDataProperty,
   if (!(data === "create" || data === "replace" || data === "patch" || data === "delete" || data === "repair")) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema711.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2358.errors = vErrors;
+  validate2420.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionPage = validate2359;
+var checkRevisionPage = validate2421;
 var schema709 = { "type": "object", "additionalProperties": false, "required": ["revision", "operation", "at", "actor", "_org"], "properties": { "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "$ref": "#/$defs/RevisionOperation" }, "at": { "type": "string", "format": "date-time" }, "actor": { "$ref": "#/$defs/Actor" }, "actorName": { "$ref": "#/$defs/ActorName" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "_org": { "$ref": "#/$defs/RevisionOrg" }, "base": { "$ref": "#/$defs/RevisionBase" }, "copyOf": { "$ref": "#/$defs/RevisionCopyOf" }, "marks": { "$ref": "#/$defs/Marks" } } };
 function validate357(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -17924,7 +18530,7 @@ function validate357(data, { instancePath = "", parentData, parentDataProperty, 
   validate357.errors = vErrors;
   return errors === 0;
 }
-function validate2360(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2422(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17988,20 +18594,20 @@ function validate2360(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2360.errors = vErrors;
+  validate2422.errors = vErrors;
   return errors === 0;
 }
-function validate2359(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2421(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2360(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2360.errors : append(vErrors, validate2360.errors);
+  if (!validate2422(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2422.errors : append(vErrors, validate2422.errors);
     errors = vErrors.length;
   }
-  validate2359.errors = vErrors;
+  validate2421.errors = vErrors;
   return errors === 0;
 }
-var checkSearchRequest = validate2363;
+var checkSearchRequest = validate2425;
 var schema884 = { "type": "object", "additionalProperties": false, "properties": { "query": { "$ref": "#/$defs/SearchQuery" }, "size": { "type": "integer", "minimum": 0, "maximum": 100 }, "from": { "type": "integer", "minimum": 0, "maximum": 9900 }, "sort": { "$ref": "#/$defs/SearchSort" }, "aggs": { "$ref": "#/$defs/SearchAggregations" }, "highlight": { "$ref": "#/$defs/SearchHighlight" }, "_source": { "$ref": "#/$defs/SearchSource" }, "track_total_hits": { "anyOf": [{ "title": "a boolean", "type": "boolean" }, { "title": "an integer from 1 to 100000", "type": "integer", "minimum": 1, "maximum": 1e5 }] }, "paged": { "type": "boolean" }, "cursor": { "type": "string", "minLength": 1, "maxLength": 32768 }, "allRelations": { "type": "boolean" }, "closeCursor": { "type": "boolean" } } };
 var schema885 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "match": { "$ref": "#/$defs/MatchClause" }, "match_phrase": { "$ref": "#/$defs/MatchPhraseClause" }, "multi_match": { "$ref": "#/$defs/MultiMatchClause" }, "term": { "$ref": "#/$defs/TermClause" }, "terms": { "$ref": "#/$defs/TermsClause" }, "range": { "$ref": "#/$defs/RangeClause" }, "exists": { "$ref": "#/$defs/ExistsClause" }, "prefix": { "$ref": "#/$defs/PrefixClause" }, "wildcard": { "$ref": "#/$defs/WildcardClause" }, "fuzzy": { "$ref": "#/$defs/FuzzyClause" }, "ids": { "$ref": "#/$defs/IdsClause" }, "bool": { "$ref": "#/$defs/BoolClause" }, "has_child": { "$ref": "#/$defs/HasChildClause" }, "has_parent": { "$ref": "#/$defs/HasParentClause" }, "parent_id": { "$ref": "#/$defs/ParentIdClause" }, "match_all": { "$ref": "#/$defs/MatchAllClause" }, "nested": { "$ref": "#/$defs/NestedClause" } } };
 var schema886 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "anyOf": [{ "title": "a string", "$ref": "#/$defs/MatchWords" }, { "title": "a number", "$ref": "#/$defs/MatchNumber" }, { "title": "a boolean", "$ref": "#/$defs/MatchFlag" }] } }, "properties": { "_id": { "$ref": "#/$defs/MatchWhole" }, "planId": { "$ref": "#/$defs/MatchWhole" }, "attributes": { "$ref": "#/$defs/MatchWhole" }, "_org": { "$ref": "#/$defs/MatchWhole" }, "objectId": { "$ref": "#/$defs/MatchWhole" }, "objectType": { "$ref": "#/$defs/MatchWhole" }, "planType": { "$ref": "#/$defs/MatchWhole" }, "creationDate": { "$ref": "#/$defs/MatchDate" }, "planName": { "$ref": "#/$defs/MatchWords" }, "planName.keyword": { "$ref": "#/$defs/MatchWhole" }, "issuer": { "$ref": "#/$defs/MatchWhole" }, "planYear": { "$ref": "#/$defs/MatchNumber" }, "validFrom": { "$ref": "#/$defs/MatchDate" }, "validTo": { "$ref": "#/$defs/MatchDate" }, "state": { "$ref": "#/$defs/MatchWhole" }, "market": { "$ref": "#/$defs/MatchWhole" }, "metalLevel": { "$ref": "#/$defs/MatchWhole" }, "birthCost": { "$ref": "#/$defs/MatchNumber" }, "diabetesCost": { "$ref": "#/$defs/MatchNumber" }, "fractureCost": { "$ref": "#/$defs/MatchNumber" }, "deductible": { "$ref": "#/$defs/MatchNumber" }, "copay": { "$ref": "#/$defs/MatchNumber" }, "familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "name": { "$ref": "#/$defs/MatchWords" }, "name.keyword": { "$ref": "#/$defs/MatchWhole" }, "code": { "$ref": "#/$defs/MatchWhole" }, "covered": { "$ref": "#/$defs/MatchFlag" }, "coinsurance": { "$ref": "#/$defs/MatchNumber" }, "deductibleApplies": { "$ref": "#/$defs/MatchWhole" }, "per": { "$ref": "#/$defs/MatchWhole" }, "freeVisits": { "$ref": "#/$defs/MatchNumber" }, "copayVisits": { "$ref": "#/$defs/MatchNumber" }, "maxCopayDays": { "$ref": "#/$defs/MatchNumber" }, "maxCoinsurance": { "$ref": "#/$defs/MatchNumber" }, "isExcludedFromOutOfPocketLimit": { "$ref": "#/$defs/MatchFlag" }, "exclusions": { "$ref": "#/$defs/MatchWords" }, "notes": { "$ref": "#/$defs/MatchWords" }, "planCostShares.deductible": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.copay": { "$ref": "#/$defs/MatchNumber" }, "planCostShares._org": { "$ref": "#/$defs/MatchWhole" }, "planCostShares.objectId": { "$ref": "#/$defs/MatchWhole" }, "planCostShares.objectType": { "$ref": "#/$defs/MatchWhole" }, "planCostShares.familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices._org": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.objectId": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.objectType": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.linkedService._org": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.linkedService.objectId": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.linkedService.objectType": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.linkedService.name": { "$ref": "#/$defs/MatchWords" }, "linkedPlanServices.linkedService.name.keyword": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.planserviceCostShares.deductible": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.copay": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares._org": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.planserviceCostShares.objectId": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.planserviceCostShares.objectType": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.planserviceCostShares.familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "benefits._org": { "$ref": "#/$defs/MatchWhole" }, "benefits.objectId": { "$ref": "#/$defs/MatchWhole" }, "benefits.objectType": { "$ref": "#/$defs/MatchWhole" }, "benefits.code": { "$ref": "#/$defs/MatchWhole" }, "benefits.name": { "$ref": "#/$defs/MatchWords" }, "benefits.name.keyword": { "$ref": "#/$defs/MatchWhole" }, "benefits.covered": { "$ref": "#/$defs/MatchFlag" }, "benefits.copay": { "$ref": "#/$defs/MatchNumber" }, "benefits.coinsurance": { "$ref": "#/$defs/MatchNumber" }, "benefits.per": { "$ref": "#/$defs/MatchWhole" }, "benefits.deductibleApplies": { "$ref": "#/$defs/MatchWhole" }, "benefits.freeVisits": { "$ref": "#/$defs/MatchNumber" }, "benefits.copayVisits": { "$ref": "#/$defs/MatchNumber" }, "benefits.maxCopayDays": { "$ref": "#/$defs/MatchNumber" }, "benefits.maxCoinsurance": { "$ref": "#/$defs/MatchNumber" }, "benefits.isExcludedFromOutOfPocketLimit": { "$ref": "#/$defs/MatchFlag" }, "benefits.exclusions": { "$ref": "#/$defs/MatchWords" }, "benefits.notes": { "$ref": "#/$defs/MatchWords" }, "linkedService._org": { "$ref": "#/$defs/MatchWhole" }, "linkedService.objectId": { "$ref": "#/$defs/MatchWhole" }, "linkedService.objectType": { "$ref": "#/$defs/MatchWhole" }, "linkedService.name": { "$ref": "#/$defs/MatchWords" }, "linkedService.name.keyword": { "$ref": "#/$defs/MatchWhole" }, "planserviceCostShares.deductible": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.copay": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares._org": { "$ref": "#/$defs/MatchWhole" }, "planserviceCostShares.objectId": { "$ref": "#/$defs/MatchWhole" }, "planserviceCostShares.objectType": { "$ref": "#/$defs/MatchWhole" }, "planserviceCostShares.familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" } } };
@@ -29493,7 +30099,7 @@ function validate1164(data, { instancePath = "", parentData, parentDataProperty,
   validate1164.errors = vErrors;
   return errors === 0;
 }
-function validate2364(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2426(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -29645,24 +30251,23 @@ function validate2364(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2364.errors = vErrors;
+  validate2426.errors = vErrors;
   return errors === 0;
 }
-function validate2363(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2425(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2364(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2364.errors : append(vErrors, validate2364.errors);
+  if (!validate2426(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2426.errors : append(vErrors, validate2426.errors);
     errors = vErrors.length;
   }
-  validate2363.errors = vErrors;
+  validate2425.errors = vErrors;
   return errors === 0;
 }
-var checkSearchResult = validate2371;
-var schema1439 = { "type": "object", "additionalProperties": false, "required": ["value", "relation"], "properties": { "value": { "type": "integer", "minimum": 0 }, "relation": { "type": "string", "enum": ["eq", "gte"] } } };
-var schema1440 = { "type": "object", "additionalProperties": false, "required": ["objectId", "relation", "planId", "revision", "etag", "score"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "relation": { "$ref": "#/$defs/Relation" }, "planId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "parentId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "score": { "type": ["number", "null"] }, "sort": { "type": "array", "items": { "type": ["string", "number", "boolean", "null"] } }, "source": { "type": "object", "additionalProperties": true }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "innerHits": { "type": "object", "additionalProperties": { "$ref": "#/$defs/SearchInnerResult" } } } };
-var wrapper6 = { validate: validate2103 };
-function validate2104(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSearchResult = validate2433;
+var schema1481 = { "type": "object", "additionalProperties": false, "required": ["objectId", "relation", "planId", "revision", "etag", "score"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "relation": { "$ref": "#/$defs/Relation" }, "planId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "parentId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "score": { "type": ["number", "null"] }, "sort": { "type": "array", "items": { "type": ["string", "number", "boolean", "null"] } }, "source": { "type": "object", "additionalProperties": true }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "innerHits": { "type": "object", "additionalProperties": { "$ref": "#/$defs/SearchInnerResult" } } } };
+var wrapper6 = { validate: validate2146 };
+function validate2147(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -29708,7 +30313,7 @@ function validate2104(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data2 === "eq" || data2 === "gte")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1439.properties.relation.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1447.properties.relation.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -29762,10 +30367,10 @@ function validate2104(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2104.errors = vErrors;
+  validate2147.errors = vErrors;
   return errors === 0;
 }
-function validate2103(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2146(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -29788,7 +30393,7 @@ function validate2103(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "required", params: { missingProperty: "score" }, message: "must have required property '" + "score" + "'" });
     }
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1440.properties, key0)) {
+      if (!func3.call(schema1481.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["objectId", "relation", "planId", "_org", "parentId", "revision", "etag", "score", "sort", "source", "highlight", "innerHits"] }, message: "must NOT have additional properties" });
       }
     }
@@ -29892,7 +30497,7 @@ function validate2103(data, { instancePath = "", parentData, parentDataProperty,
     if (data.score !== undefined && func3.call(data, "score")) {
       let data7 = data.score;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score", keyword: "type", params: { type: schema1440.properties.score.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/score", keyword: "type", params: { type: schema1481.properties.score.type }, message: "must be number,null" });
       }
     }
     if (data.sort !== undefined && func3.call(data, "sort")) {
@@ -29902,7 +30507,7 @@ function validate2103(data, { instancePath = "", parentData, parentDataProperty,
         for (let i0 = 0;i0 < len0; i0++) {
           let data9 = data8[i0];
           if (typeof data9 !== "string" && !(typeof data9 == "number" && isFinite(data9)) && typeof data9 !== "boolean" && data9 !== null) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort/" + i0, keyword: "type", params: { type: schema1440.properties.sort.items.type }, message: "must be string,number,boolean,null" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/sort/" + i0, keyword: "type", params: { type: schema1481.properties.sort.items.type }, message: "must be string,number,boolean,null" });
           }
         }
       } else {
@@ -29939,8 +30544,8 @@ function validate2103(data, { instancePath = "", parentData, parentDataProperty,
       let data14 = data.innerHits;
       if (data14 && typeof data14 == "object" && !Array.isArray(data14)) {
         for (const key2 of Object.keys(data14)) {
-          if (!validate2104(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
-            vErrors = vErrors === null ? validate2104.errors : append(vErrors, validate2104.errors);
+          if (!validate2147(data14[key2], { instancePath: instancePath + "/innerHits/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data14, parentDataProperty: key2, rootData, dynamicAnchors })) {
+            vErrors = vErrors === null ? validate2147.errors : append(vErrors, validate2147.errors);
             errors = vErrors.length;
           }
         }
@@ -29951,13 +30556,13 @@ function validate2103(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2103.errors = vErrors;
+  validate2146.errors = vErrors;
   return errors === 0;
 }
-var schema1451 = { "type": "object", "additionalProperties": false, "properties": { "buckets": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/SearchBucket" } } }, "otherDocCount": { "type": "integer", "minimum": 0 }, "docCount": { "type": "integer", "minimum": 0 }, "count": { "type": "integer", "minimum": 0 }, "min": { "type": ["number", "null"] }, "max": { "type": ["number", "null"] }, "avg": { "type": ["number", "null"] }, "sum": { "type": "number" }, "value": { "type": ["number", "null"] }, "isEstimate": { "type": "boolean" }, "percentiles": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["percent", "value"], "properties": { "percent": { "type": "number", "minimum": 0, "maximum": 100 }, "value": { "type": ["number", "null"] } } } } }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
-var schema1452 = { "type": "object", "additionalProperties": false, "required": ["key", "docCount"], "properties": { "key": { "type": ["string", "number", "boolean"] }, "from": { "type": "number" }, "to": { "type": "number" }, "docCount": { "type": "integer", "minimum": 0 }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
-var wrapper7 = { validate: validate2107 };
-function validate2109(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var schema1492 = { "type": "object", "additionalProperties": false, "properties": { "buckets": { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "$ref": "#/$defs/SearchBucket" } } }, "otherDocCount": { "type": "integer", "minimum": 0 }, "docCount": { "type": "integer", "minimum": 0 }, "count": { "type": "integer", "minimum": 0 }, "min": { "type": ["number", "null"] }, "max": { "type": ["number", "null"] }, "avg": { "type": ["number", "null"] }, "sum": { "type": "number" }, "value": { "type": ["number", "null"] }, "isEstimate": { "type": "boolean" }, "percentiles": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["percent", "value"], "properties": { "percent": { "type": "number", "minimum": 0, "maximum": 100 }, "value": { "type": ["number", "null"] } } } } }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
+var schema1493 = { "type": "object", "additionalProperties": false, "required": ["key", "docCount"], "properties": { "key": { "type": ["string", "number", "boolean"] }, "from": { "type": "number" }, "to": { "type": "number" }, "docCount": { "type": "integer", "minimum": 0 }, "aggregations": { "$ref": "#/$defs/SearchBuckets" } } };
+var wrapper7 = { validate: validate2150 };
+function validate2152(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -29975,7 +30580,7 @@ function validate2109(data, { instancePath = "", parentData, parentDataProperty,
     if (data.key !== undefined && func3.call(data, "key")) {
       let data0 = data.key;
       if (typeof data0 !== "string" && !(typeof data0 == "number" && isFinite(data0)) && typeof data0 !== "boolean") {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/key", keyword: "type", params: { type: schema1452.properties.key.type }, message: "must be string,number,boolean" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/key", keyword: "type", params: { type: schema1493.properties.key.type }, message: "must be string,number,boolean" });
       }
     }
     if (data.from !== undefined && func3.call(data, "from")) {
@@ -30010,15 +30615,15 @@ function validate2109(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2109.errors = vErrors;
+  validate2152.errors = vErrors;
   return errors === 0;
 }
-function validate2108(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2151(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!func3.call(schema1451.properties, key0)) {
+      if (!func3.call(schema1492.properties, key0)) {
         errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["buckets", "otherDocCount", "docCount", "count", "min", "max", "avg", "sum", "value", "isEstimate", "percentiles", "aggregations"] }, message: "must NOT have additional properties" });
       }
     }
@@ -30046,8 +30651,8 @@ function validate2108(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data0)) {
           const len0 = data0.length;
           for (let i0 = 0;i0 < len0; i0++) {
-            if (!validate2109(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate2109.errors : append(vErrors, validate2109.errors);
+            if (!validate2152(data0[i0], { instancePath: instancePath + "/buckets/" + i0, parentData: data0, parentDataProperty: i0, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate2152.errors : append(vErrors, validate2152.errors);
               errors = vErrors.length;
             }
           }
@@ -30102,19 +30707,19 @@ function validate2108(data, { instancePath = "", parentData, parentDataProperty,
     if (data.min !== undefined && func3.call(data, "min")) {
       let data5 = data.min;
       if (!(typeof data5 == "number" && isFinite(data5)) && data5 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/min", keyword: "type", params: { type: schema1451.properties.min.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/min", keyword: "type", params: { type: schema1492.properties.min.type }, message: "must be number,null" });
       }
     }
     if (data.max !== undefined && func3.call(data, "max")) {
       let data6 = data.max;
       if (!(typeof data6 == "number" && isFinite(data6)) && data6 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/max", keyword: "type", params: { type: schema1451.properties.max.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/max", keyword: "type", params: { type: schema1492.properties.max.type }, message: "must be number,null" });
       }
     }
     if (data.avg !== undefined && func3.call(data, "avg")) {
       let data7 = data.avg;
       if (!(typeof data7 == "number" && isFinite(data7)) && data7 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/avg", keyword: "type", params: { type: schema1451.properties.avg.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/avg", keyword: "type", params: { type: schema1492.properties.avg.type }, message: "must be number,null" });
       }
     }
     if (data.sum !== undefined && func3.call(data, "sum")) {
@@ -30126,7 +30731,7 @@ function validate2108(data, { instancePath = "", parentData, parentDataProperty,
     if (data.value !== undefined && func3.call(data, "value")) {
       let data9 = data.value;
       if (!(typeof data9 == "number" && isFinite(data9)) && data9 !== null) {
-        errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "type", params: { type: schema1451.properties.value.type }, message: "must be number,null" });
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/value", keyword: "type", params: { type: schema1492.properties.value.type }, message: "must be number,null" });
       }
     }
     if (data.isEstimate !== undefined && func3.call(data, "isEstimate")) {
@@ -30187,7 +30792,7 @@ function validate2108(data, { instancePath = "", parentData, parentDataProperty,
               if (data12.value !== undefined && func3.call(data12, "value")) {
                 let data14 = data12.value;
                 if (!(typeof data14 == "number" && isFinite(data14)) && data14 !== null) {
-                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1 + "/value", keyword: "type", params: { type: schema1451.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" });
+                  errors = (vErrors ??= []).push({ instancePath: instancePath + "/percentiles/" + i1 + "/value", keyword: "type", params: { type: schema1492.properties.percentiles.else.items.properties.value.type }, message: "must be number,null" });
                 }
               }
             } else {
@@ -30218,26 +30823,26 @@ function validate2108(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2108.errors = vErrors;
+  validate2151.errors = vErrors;
   return errors === 0;
 }
-function validate2107(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2150(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!validate2108(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate2108.errors : append(vErrors, validate2108.errors);
+      if (!validate2151(data[key0], { instancePath: instancePath + "/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"), parentData: data, parentDataProperty: key0, rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate2151.errors : append(vErrors, validate2151.errors);
         errors = vErrors.length;
       }
     }
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2107.errors = vErrors;
+  validate2150.errors = vErrors;
   return errors === 0;
 }
-function validate2372(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2434(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -30315,7 +30920,7 @@ function validate2372(data, { instancePath = "", parentData, parentDataProperty,
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "type", params: { type: "string" }, message: "must be string" });
           }
           if (!(data6 === "eq" || data6 === "gte")) {
-            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1439.properties.relation.enum }, message: "must be equal to one of the allowed values" });
+            errors = (vErrors ??= []).push({ instancePath: instancePath + "/total/relation", keyword: "enum", params: { allowedValues: schema1447.properties.relation.enum }, message: "must be equal to one of the allowed values" });
           }
         }
       } else {
@@ -30346,8 +30951,8 @@ function validate2372(data, { instancePath = "", parentData, parentDataProperty,
         if (Array.isArray(data7)) {
           const len1 = data7.length;
           for (let i1 = 0;i1 < len1; i1++) {
-            if (!validate2103(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
-              vErrors = vErrors === null ? validate2103.errors : append(vErrors, validate2103.errors);
+            if (!validate2146(data7[i1], { instancePath: instancePath + "/hits/" + i1, parentData: data7, parentDataProperty: i1, rootData, dynamicAnchors })) {
+              vErrors = vErrors === null ? validate2146.errors : append(vErrors, validate2146.errors);
               errors = vErrors.length;
             }
           }
@@ -30367,8 +30972,8 @@ function validate2372(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
     if (data.aggregations !== undefined && func3.call(data, "aggregations")) {
-      if (!validate2107(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
-        vErrors = vErrors === null ? validate2107.errors : append(vErrors, validate2107.errors);
+      if (!validate2150(data.aggregations, { instancePath: instancePath + "/aggregations", parentData: data, parentDataProperty: "aggregations", rootData, dynamicAnchors })) {
+        vErrors = vErrors === null ? validate2150.errors : append(vErrors, validate2150.errors);
         errors = vErrors.length;
       }
     }
@@ -30380,21 +30985,35 @@ function validate2372(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2372.errors = vErrors;
+  validate2434.errors = vErrors;
   return errors === 0;
 }
-function validate2371(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2433(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2372(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2372.errors : append(vErrors, validate2372.errors);
+  if (!validate2434(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2434.errors : append(vErrors, validate2434.errors);
     errors = vErrors.length;
   }
-  validate2371.errors = vErrors;
+  validate2433.errors = vErrors;
   return errors === 0;
 }
-var checkSignInSettings = validate2376;
-function validate2376(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSearchType = validate2250;
+var schema1628 = { "type": "string", "enum": ["query_then_fetch", "dfs_query_then_fetch"] };
+function validate2250(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (typeof data !== "string") {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
+  }
+  if (!(data === "query_then_fetch" || data === "dfs_query_then_fetch")) {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1628.enum }, message: "must be equal to one of the allowed values" });
+  }
+  validate2250.errors = vErrors;
+  return errors === 0;
+}
+var checkSignInSettings = validate2438;
+function validate2438(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -30446,11 +31065,11 @@ function validate2376(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2376.errors = vErrors;
+  validate2438.errors = vErrors;
   return errors === 0;
 }
-var checkState = validate2377;
-function validate2377(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkState = validate2439;
+function validate2439(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -30463,12 +31082,12 @@ function validate2377(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2377.errors = vErrors;
+  validate2439.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryInclude = validate2207;
-var schema1587 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
-function validate2207(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryInclude = validate2251;
+var schema1629 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
+function validate2251(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -30498,7 +31117,7 @@ function validate2207(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "meant")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1587.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1629.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -30515,11 +31134,11 @@ function validate2207(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2207.errors = vErrors;
+  validate2251.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryLimit = validate2208;
-function validate2208(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryLimit = validate2252;
+function validate2252(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -30533,11 +31152,11 @@ function validate2208(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2208.errors = vErrors;
+  validate2252.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestions = validate2378;
-function validate2379(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestions = validate2440;
+function validate2441(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -30752,20 +31371,20 @@ function validate2379(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2379.errors = vErrors;
+  validate2441.errors = vErrors;
   return errors === 0;
 }
-function validate2378(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2440(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2379(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2379.errors : append(vErrors, validate2379.errors);
+  if (!validate2441(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2441.errors : append(vErrors, validate2441.errors);
     errors = vErrors.length;
   }
-  validate2378.errors = vErrors;
+  validate2440.errors = vErrors;
   return errors === 0;
 }
-var checkTransaction = validate2381;
+var checkTransaction = validate2443;
 var schema228 = { "type": "object", "additionalProperties": false, "required": ["action", "objectId", "revision"], "properties": { "action": { "type": "string", "enum": ["put", "delete", "undo", "patch"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "type": "integer", "minimum": 0, "maximum": 9007199254740991 }, "plan": { "$ref": "#/$defs/Plan" }, "patch": { "$ref": "#/$defs/PlanMerge" }, "marks": { "$ref": "#/$defs/Marks" } } };
 function validate110(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -30890,7 +31509,7 @@ function validate110(data, { instancePath = "", parentData, parentDataProperty, 
   validate110.errors = vErrors;
   return errors === 0;
 }
-function validate2382(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2444(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -30957,20 +31576,20 @@ function validate2382(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2382.errors = vErrors;
+  validate2444.errors = vErrors;
   return errors === 0;
 }
-function validate2381(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2443(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2382(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2382.errors : append(vErrors, validate2382.errors);
+  if (!validate2444(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2444.errors : append(vErrors, validate2444.errors);
     errors = vErrors.length;
   }
-  validate2381.errors = vErrors;
+  validate2443.errors = vErrors;
   return errors === 0;
 }
-var checkTransactionResult = validate2385;
+var checkTransactionResult = validate2447;
 var schema240 = { "type": "object", "additionalProperties": false, "required": ["objectId", "outcome", "revision"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "outcome": { "type": "string", "enum": ["created", "replaced", "deleted", "unchanged"] }, "revision": { "type": "integer", "minimum": 0 } } };
 function validate120(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -31032,7 +31651,7 @@ function validate120(data, { instancePath = "", parentData, parentDataProperty, 
   validate120.errors = vErrors;
   return errors === 0;
 }
-function validate2386(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2448(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -31104,21 +31723,21 @@ function validate2386(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2386.errors = vErrors;
+  validate2448.errors = vErrors;
   return errors === 0;
 }
-function validate2385(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2447(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2386(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2386.errors : append(vErrors, validate2386.errors);
+  if (!validate2448(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2448.errors : append(vErrors, validate2448.errors);
     errors = vErrors.length;
   }
-  validate2385.errors = vErrors;
+  validate2447.errors = vErrors;
   return errors === 0;
 }
-var checkWords = validate2389;
-function validate2389(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkWords = validate2451;
+function validate2451(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -31134,11 +31753,11 @@ function validate2389(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2389.errors = vErrors;
+  validate2451.errors = vErrors;
   return errors === 0;
 }
-var checkWorkQueue = validate2390;
-function validate2390(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkWorkQueue = validate2452;
+function validate2452(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -31147,10 +31766,10 @@ function validate2390(data, { instancePath = "", parentData, parentDataProperty,
   if (!(data === "search" || data === "history")) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema835.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2390.errors = vErrors;
+  validate2452.errors = vErrors;
   return errors === 0;
 }
-var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", "^[A-Za-z0-9._:~-]{1,128}$": "must be 1 to 128 letters, digits or . _ : ~ -", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{5}[A-Z]{2}[0-9]{7}$": "must be a HIOS plan ID of 14 characters", "^[1-9][0-9]*$": "must be an RxCUI, which is a number without leading zeros", "^[a-z][a-z-]{0,31}$": "must be up to 32 lowercase letters and hyphens, starting with a letter", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^(AUTO|auto|[012])$": "must be AUTO, 0, 1, or 2", "^[A-Za-z0-9][A-Za-z0-9_-]*$": "must start with a letter or digit and contain only letters, digits, _ and -", "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": "must have the form attributes.NAME", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
+var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", "^[A-Za-z0-9._:~-]{1,128}$": "must be 1 to 128 letters, digits or . _ : ~ -", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{5}[A-Z]{2}[0-9]{7}$": "must be a HIOS plan ID of 14 characters", "^[1-9][0-9]*$": "must be an RxCUI, which is a number without leading zeros", "^[a-z][a-z-]{0,31}$": "must be up to 32 lowercase letters and hyphens, starting with a letter", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^(AUTO|auto|[012])$": "must be AUTO, 0, 1, or 2", "^[A-Za-z0-9][A-Za-z0-9_-]*$": "must start with a letter or digit and contain only letters, digits, _ and -", "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": "must have the form attributes.NAME", "^(true|false)?$": "must be true or false", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
 var checkAge2 = /* @__PURE__ */ listFaults(checkAge, patternWords);
 var checkAmount2 = /* @__PURE__ */ listFaults(checkAmount, patternWords);
 var checkCacheControl2 = /* @__PURE__ */ listFaults(checkCacheControl, patternWords);
@@ -31171,6 +31790,9 @@ var checkDeadLetterSummary2 = /* @__PURE__ */ listFaults(checkDeadLetterSummary,
 var checkDifference2 = /* @__PURE__ */ listFaults(checkDifference, patternWords);
 var checkDrugLists2 = /* @__PURE__ */ listFaults(checkDrugLists, patternWords);
 var checkDrugNames2 = /* @__PURE__ */ listFaults(checkDrugNames, patternWords);
+var checkElasticFailure2 = /* @__PURE__ */ listFaults(checkElasticFailure, patternWords);
+var checkElasticFlag2 = /* @__PURE__ */ listFaults(checkElasticFlag, patternWords);
+var checkElasticInfo2 = /* @__PURE__ */ listFaults(checkElasticInfo, patternWords);
 var checkEntityTag2 = /* @__PURE__ */ listFaults(checkEntityTag, patternWords);
 var checkEntityTags2 = /* @__PURE__ */ listFaults(checkEntityTags, patternWords);
 var checkExportPlansQueryState2 = /* @__PURE__ */ listFaults(checkExportPlansQueryState, patternWords);
@@ -31231,6 +31853,11 @@ var checkPlanMerge2 = /* @__PURE__ */ listFaults(checkPlanMerge, patternWords);
 var checkPlanObject2 = /* @__PURE__ */ listFaults(checkPlanObject, patternWords);
 var checkPlanPage2 = /* @__PURE__ */ listFaults(checkPlanPage, patternWords);
 var checkPlanRevisionPage2 = /* @__PURE__ */ listFaults(checkPlanRevisionPage, patternWords);
+var checkPlanSearch2 = /* @__PURE__ */ listFaults(checkPlanSearch, patternWords);
+var checkPlanSearchCount2 = /* @__PURE__ */ listFaults(checkPlanSearchCount, patternWords);
+var checkPlanSearchLines2 = /* @__PURE__ */ listFaults(checkPlanSearchLines, patternWords);
+var checkPlanSearchResult2 = /* @__PURE__ */ listFaults(checkPlanSearchResult, patternWords);
+var checkPlanSearchResults2 = /* @__PURE__ */ listFaults(checkPlanSearchResults, patternWords);
 var checkPosition2 = /* @__PURE__ */ listFaults(checkPosition, patternWords);
 var checkPrefer2 = /* @__PURE__ */ listFaults(checkPrefer, patternWords);
 var checkProblem2 = /* @__PURE__ */ listFaults(checkProblem, patternWords);
@@ -31246,6 +31873,7 @@ var checkRevisionOperation2 = /* @__PURE__ */ listFaults(checkRevisionOperation,
 var checkRevisionPage2 = /* @__PURE__ */ listFaults(checkRevisionPage, patternWords);
 var checkSearchRequest2 = /* @__PURE__ */ listFaults(checkSearchRequest, patternWords);
 var checkSearchResult2 = /* @__PURE__ */ listFaults(checkSearchResult, patternWords);
+var checkSearchType2 = /* @__PURE__ */ listFaults(checkSearchType, patternWords);
 var checkSignInSettings2 = /* @__PURE__ */ listFaults(checkSignInSettings, patternWords);
 var checkState2 = /* @__PURE__ */ listFaults(checkState, patternWords);
 var checkSuggestQueryInclude2 = /* @__PURE__ */ listFaults(checkSuggestQueryInclude, patternWords);
@@ -31276,6 +31904,9 @@ export {
   checkDifference2 as checkDifference,
   checkDrugLists2 as checkDrugLists,
   checkDrugNames2 as checkDrugNames,
+  checkElasticFailure2 as checkElasticFailure,
+  checkElasticFlag2 as checkElasticFlag,
+  checkElasticInfo2 as checkElasticInfo,
   checkEntityTag2 as checkEntityTag,
   checkEntityTags2 as checkEntityTags,
   checkExportPlansQueryState2 as checkExportPlansQueryState,
@@ -31336,6 +31967,11 @@ export {
   checkPlanObject2 as checkPlanObject,
   checkPlanPage2 as checkPlanPage,
   checkPlanRevisionPage2 as checkPlanRevisionPage,
+  checkPlanSearch2 as checkPlanSearch,
+  checkPlanSearchCount2 as checkPlanSearchCount,
+  checkPlanSearchLines2 as checkPlanSearchLines,
+  checkPlanSearchResult2 as checkPlanSearchResult,
+  checkPlanSearchResults2 as checkPlanSearchResults,
   checkPosition2 as checkPosition,
   checkPrefer2 as checkPrefer,
   checkProblem2 as checkProblem,
@@ -31351,6 +31987,7 @@ export {
   checkRevisionPage2 as checkRevisionPage,
   checkSearchRequest2 as checkSearchRequest,
   checkSearchResult2 as checkSearchResult,
+  checkSearchType2 as checkSearchType,
   checkSignInSettings2 as checkSignInSettings,
   checkState2 as checkState,
   checkSuggestQueryInclude2 as checkSuggestQueryInclude,

@@ -16,6 +16,22 @@ function api.read_plan(_, args)
   return { plan, body, fields[2], fields[1] }
 end
 
+-- ARGV: org, all ('1' or empty), a number of bytes, and then pairs of a plan and a revision. Returns for each pair the
+-- body, or only its size once the bodies so far have that many bytes. Returns 0 instead if the revision is not the
+-- plan's current one, or if the caller may not see it.
+function api.read_current(_, args)
+  local left, answer = tonumber(args[3]), {}
+  for i = 4, #args, 2 do
+    local key = plan_key(args[i])
+    local fields = redis.call('HMGET', key, 'org', 'revision')
+    local is_current = fields[2] == args[i + 1] and may_see(args[1], args[2], fields[1])
+    local size = is_current and redis.call('HSTRLEN', key, 'body') or 0
+    answer[#answer + 1] = size > 0 and left > 0 and redis.call('HGET', key, 'body') or size
+    left = left - size
+  end
+  return answer
+end
+
 -- ARGV: revision and plan of each change. Returns their longer bodies; nil for those that the stream no longer has.
 function api.bodies(_, args)
   local bodies = {}

@@ -1,0 +1,20 @@
+import type { ProblemDocument } from '../../routes/generated/problems.ts';
+import type { components } from '../../routes/generated/types.ts';
+
+const maxFaults = 5;
+
+/** Returns a problem as Elasticsearch's `error`. Clients show only its reason, so that has the places and remedies. */
+export function toElasticError(problem: ProblemDocument): components['schemas']['ElasticError'] {
+  const { type, title, detail = title, errors = [] } = problem;
+  const code = type.slice(type.lastIndexOf(':') + 1);
+  const reasons = errors.slice(0, maxFaults).map((fault) => `${fault.pointer || 'The body'} ${fault.detail}`);
+  if (errors.length > maxFaults) reasons.push(`and ${errors.length - maxFaults} more`);
+  // Elasticsearch also takes most options of a search as query parameters.
+  if (
+    code === 'malformed-parameter' &&
+    errors.some((fault) => fault.detail.startsWith('is not a query parameter'))
+  )
+    reasons.push('write the query and its options in the body of a POST, and page with search_after');
+  const cause = { type: code, reason: reasons.join(' | ') || detail };
+  return { ...cause, root_cause: [cause] };
+}

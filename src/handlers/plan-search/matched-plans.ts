@@ -1,0 +1,81 @@
+/**
+ * Reads plans at the revisions that matched a search. The index lags behind Redis, so a plan may have changed or been
+ * deleted since. That revision then comes from the history, unless it has been erased. Each read checks the organization.
+ */
+import { inGroups } from '../../lib/groups.ts';
+import type { Caller } from '../../store/commit.ts';
+import { type PlanRevision, readCurrent } from '../../store/current-revisions.ts';
+import type { Context } from '../context.ts';
+import { findRevision } from '../revisions.ts';
+import type { ResponseBudget } from './response-budget.ts';
+
+/** What all searches of one response share. */
+export interface Reader {
+  readonly context: Context;
+  readonly caller: Caller;
+  readonly budget: ResponseBudget;
+  readonly signal: AbortSignal;
+}
+
+/** A call blocks Redis, and the first one is made before the sizes are known. A usual page still needs only one. */
+const bytesPerCall = 2 ** 19;
+
+/** The size of an earlier revision is unknown until it has been read, so only a few are read at a time. */
+const earlierAtOnce = 4;
+
+/** Returns the body of each revision that still exists. Throws like `ResponseBudget.add`. */
+export async function readMatchedPlans(
+  reader: Reader,
+  matched: readonly PlanRevision[],
+): Promise<Map<PlanRevision, string>> {
+  const { context, caller, budget } = reader;
+  const bodies = new Map<PlanRevision, string>();
+  const charged = new Set<PlanRevision>();
+  for (let unread = matched; unread.length > 0; ) {
+    const found = await readCurrent(context.store, caller, unread, bytesPerCall);
+    let bytes = 0;
+    for (const [index, each] of unread.entries()) {
+      const body = found[index];
+      if (typeof body === 'string') bodies.set(each, body);
+      if (body === undefined || charged.has(each)) continue;
+      bytes += typeof body === 'string' ? Buffer.byteLength(body) : body;
+      charged.add(each);
+    }
+    budget.add('plans', bytes);
+    unread = unread.filter((_, index) => typeof found[index] === 'number');
+  }
+  const replaced = matched.filter((each) => !bodies.has(each));
+  await forEachEarlier(reader, replaced, (each, body) => {
+    if (!charged.has(each)) budget.add('plans', Buffer.byteLength(body));
+    bodies.set(each, body);
+  });
+  return bodies;
+}
+
+/** Returns the revisions that still exist. The index cannot tell: it keeps an erased one while indexing is stopped. */
+export async function findExisting(
+  reader: Reader,
+  matched: readonly PlanRevision[],
+): Promise<Set<PlanRevision>> {
+  const found = await readCurrent(reader.context.store, reader.caller, matched, 0);
+  const existing = new Set(matched.filter((_, index) => found[index] !== undefined));
+  const replaced = matched.filter((each) => !existing.has(each));
+  await forEachEarlier(reader, replaced, (each) => existing.add(each));
+  return existing;
+}
+
+async function forEachEarlier(
+  { context, caller }: Reader,
+  replaced: readonly PlanRevision[],
+  visit: (each: PlanRevision, body: string) => void,
+): Promise<void> {
+  for (const group of inGroups(replaced, earlierAtOnce)) {
+    const found = await Promise.all(
+      group.map(({ plan, revision }) => findRevision(context, caller, plan, revision)),
+    );
+    for (const [index, each] of group.entries()) {
+      const body = found[index]?.body;
+      if (body) visit(each, body);
+    }
+  }
+}

@@ -1,0 +1,63 @@
+import { Failure } from '../../lib/failure.ts';
+import type { Reservation, SharedLimit } from '../../limits/shared-limit.ts';
+
+const mebibyte = 2 ** 20;
+
+/**
+ * The plans that a response reads are as many as a list with `include=plan` can have, so twenty hits always fit. Its text
+ * may be longer, because inner hits and highlights repeat parts of them.
+ */
+const maxBytes = { plans: 20 * mebibyte, text: 30 * mebibyte };
+
+const refusals = {
+  plans: (limit: string) =>
+    `The plans of these hits exceed ${limit}. Lower size, or name only the plan's own fields and planCostShares in _source, without inner_hits.`,
+  text: (limit: string) =>
+    `The response exceeds ${limit}. Lower size, or ask for fewer inner_hits, buckets, or searches.`,
+};
+
+/** A plan is in memory as it was read, and again as it is sent. */
+const copies = 2;
+
+/** Left of the organization's budget for the body of the request itself. */
+const requestBytes = mebibyte;
+
+/** Limits the size of one response, with all of its searches, and charges it to the budget for bodies. */
+export class ResponseBudget {
+  readonly #reservation: Reservation;
+  /** A larger response could never be reserved, so it must not be told to retry. */
+  readonly #affordableBytes: number;
+  readonly #used = { plans: 0, text: 0 };
+
+  constructor(bodies: SharedLimit, owner: string) {
+    this.#reservation = bodies.open(owner);
+    this.#affordableBytes = (Math.min(bodies.maxOf(owner), bodies.bounds.maxTotal) - requestBytes) / copies;
+  }
+
+  /** @throws {Failure} `malformed-parameter` if the response is too large, and `unavailable` if the budget is in use */
+  add(kind: 'plans' | 'text', bytes: number): void {
+    const wanted = this.#used[kind] + bytes;
+    const limit = Math.min(maxBytes[kind], this.#affordableBytes);
+    if (wanted > limit)
+      throw new Failure(
+        'malformed-parameter',
+        refusals[kind](`${Number((limit / mebibyte).toFixed(1))} MiB`),
+      );
+    // The plans also pay for their text in advance. Otherwise, several responses could each begin, and none finish.
+    const unpaid = wanted - Math.max(this.#used.plans, this.#used.text);
+    if (unpaid > 0 && !this.#reservation.grow(copies * unpaid)) {
+      throw new Failure(
+        'unavailable',
+        'The server is sending too many large responses. Retry later, or lower size.',
+        {
+          reason: 'budget for bodies',
+        },
+      );
+    }
+    this.#used[kind] = wanted;
+  }
+
+  release(): void {
+    this.#reservation.release();
+  }
+}

@@ -1,0 +1,125 @@
+/** Writes the result of a search in Elasticsearch's shape. */
+import type { FoundOnShards } from '../../es/search-documents.ts';
+import { count } from '../../lib/count.ts';
+import type { Schemas } from '../search/compilation.ts';
+import { writeHits } from './hits.ts';
+import type { Reader } from './matched-plans.ts';
+import type { PlanSearch } from './request.ts';
+import { indexName } from './search-lines.ts';
+
+/** A search that Elasticsearch has answered. */
+export interface Searched {
+  readonly search: PlanSearch;
+  readonly found: FoundOnShards;
+  readonly warnings: readonly string[];
+}
+
+export interface Written {
+  /** Joined, they are one JSON object. */
+  readonly parts: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+/** Elasticsearch's number for a failure that is not that of one shard. */
+const noShard = -1;
+
+/** Proxies refuse long headers. nginx allows 4 KB for all of them by default. */
+const maxWarnings = 5;
+const maxWarningLength = 400;
+
+/** @param status for a response within those of `_msearch` */
+export async function writeResult(
+  reader: Reader,
+  { search, found, warnings }: Searched,
+  status?: 200,
+): Promise<Written> {
+  const aggregations = search.readAggregations(found.aggregations);
+  const hits = await writeHits(reader, search, found.hits.hits);
+  const omissions = describeOmissions(found.hits.hits.length - hits.length);
+  const outline = JSON.stringify({
+    took: found.tookMs,
+    timed_out: found.timedOut,
+    terminated_early: found.terminatedEarly || undefined,
+    status,
+    _shards: toShards(found, omissions),
+    hits: { total: found.hits.total, max_score: findMaxScore(search, found) },
+  });
+  // The list of hits goes before the two braces that close the outline.
+  const start = `${outline.slice(0, -2)},"hits":[`;
+  const end = aggregations === undefined ? ']}}' : `]},"aggregations":${JSON.stringify(aggregations)}}`;
+  reader.budget.add('text', end.length);
+  return {
+    parts: [start, ...withCommas(hits), end],
+    warnings: [...omissions.map(({ reason }) => reason), ...warnings],
+  };
+}
+
+export function writeCount({ found, warnings }: Searched): Written {
+  // Elasticsearch's count has no `timed_out`, and clients with strict types could not read one.
+  const timeouts = found.timedOut
+    ? [{ type: 'timed_out', reason: 'The count is too low, because it timed out.' }]
+    : [];
+  const result: Schemas['PlanSearchCount'] = {
+    count: found.hits.total?.value ?? 0,
+    ...(found.terminatedEarly && { terminated_early: true }),
+    _shards: toShards(found, timeouts),
+  };
+  return { parts: [JSON.stringify(result)], warnings };
+}
+
+/** Returns the parts of several JSON values as those of a list's items. */
+export function withCommas(values: readonly (readonly string[])[]): string[] {
+  const parts: string[] = [];
+  for (const value of values) {
+    if (parts.length > 0) parts.push(',');
+    parts.push(...value);
+  }
+  return parts;
+}
+
+function describeOmissions(hits: number): Schemas['ElasticCause'][] {
+  if (hits === 0) return [];
+  const reason = `This page lacks ${count(hits, 'hit')}, whose matching revision has been erased or is being replaced. Search again.`;
+  return [{ type: 'revision_unavailable', reason }];
+}
+
+/** @param ownCauses why the result is incomplete, although no shard has failed */
+function toShards(
+  { shards }: FoundOnShards,
+  ownCauses: readonly Schemas['ElasticCause'][],
+): Schemas['PlanSearchShards'] {
+  const { total, successful, skipped = 0, failed } = shards;
+  const failures = [
+    // Elasticsearch's own text names indices and nodes, and may quote the compiled search.
+    ...(shards.failures ?? []).map(({ shard, reason }) => ({
+      shard: shard ?? noShard,
+      index: indexName,
+      reason: {
+        type: reason?.type ?? 'unknown',
+        reason: 'The result lacks the plans of this shard. Search again.',
+      },
+    })),
+    ...ownCauses.map((reason) => ({ shard: noShard, index: indexName, reason })),
+  ];
+  return { total, successful, skipped, failed, ...(failures.length > 0 && { failures }) };
+}
+
+/** Every search is sorted, to break ties, and Elasticsearch then gives no maximum. So it is known only from a first hit. */
+function findMaxScore({ search: { sort, from, after } }: PlanSearch, { hits }: FoundOnShards): number | null {
+  const beginsWithBest =
+    !from && after === undefined && Bun.deepEquals(sort[0], { _score: { order: 'desc' } });
+  return beginsWithBest ? (hits.hits[0]?._score ?? null) : null;
+}
+
+/** Returns the value of `Warning` (RFC 7234 §5.5). The texts may have any names that the client has written. */
+export function toWarningHeader(warnings: readonly string[]): string {
+  const distinct = [...new Set(warnings)];
+  const texts = distinct.slice(0, maxWarnings).map((text) =>
+    (text.length > maxWarningLength ? `${text.slice(0, maxWarningLength)}...` : text)
+      // Python's client ends a text at the first quotation mark, even an escaped one.
+      .replaceAll('"', "'")
+      .replaceAll(/[^ -~]|\\/g, '?'),
+  );
+  if (distinct.length > maxWarnings) texts.push(`and ${distinct.length - maxWarnings} more`);
+  return texts.map((text) => `299 planbase "${text}"`).join(', ');
+}
