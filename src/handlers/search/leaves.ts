@@ -95,7 +95,7 @@ export function compileRange(compilation: Compilation, clause: Schemas['RangeCla
   if (names.length === 0) compilation.fault(place, 'must have one of gt, gte, lt, lte');
   const indexed = names.map((name) => [
     name,
-    toIndexedValue(compilation, field, bounds[name] ?? 0, member(place, name)),
+    toComparable(compilation, field, bounds[name] ?? 0, member(place, name)),
   ]);
   return { range: { [field]: { ...Object.fromEntries(indexed), ...readBoost(bounds) } } };
 }
@@ -183,13 +183,17 @@ function toTerm(compilation: Compilation, field: string, given: Value, options: 
 
 /** Checks an exact value, and returns it as the index has it. */
 function toIndexedValue(compilation: Compilation, field: string, given: Value, at: string): Value {
-  checkNumber(compilation, field, given, at);
-  if (readType(field) === 'date') return toIso(String(given));
   if (field === 'relation') return compilation.relation(String(given));
   // A later relation is named like the type of its objects.
   if (field === 'objectType') compilation.ask([String(given)]);
   const { prefix } = toIndexed(field);
-  return prefix === '' ? given : prefix + given;
+  return prefix === '' ? toComparable(compilation, field, given, at) : prefix + given;
+}
+
+/** Checks a number, and gives a date the index's spelling. */
+function toComparable(compilation: Compilation, field: string, given: Value, at: string): Value {
+  checkNumber(compilation, field, given, at);
+  return readType(field) === 'date' ? toIso(String(given)) : given;
 }
 
 /** Elasticsearch rejects numbers that an integer's type cannot hold. */
