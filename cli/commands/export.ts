@@ -90,6 +90,7 @@ export const exportPlans = defineCommand(
     console.error(`${written} plans exported to ${out}.`);
     if (kind === 'csv' && table?.hasPremiums)
       console.error(`Their rates are in ${premiumsFile}. Import both in one command.`);
+    if (table?.omission !== undefined) console.error(table.omission);
     if (left > 0) console.error(`${left} plans were left out. An .ndjson file can hold them.`);
     return left > 0 ? 1 : 0;
   },

@@ -1,3 +1,4 @@
+import { replaceIds } from '../../src/plan/document/replace-ids.ts';
 import { withOrgPrefix } from '../../src/plan/id.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { parsePlan } from './read-plans.ts';
@@ -93,15 +94,13 @@ function listIds(plan: Plan): ReadonlySet<string> {
   const ids = new Set<string>();
   JSON.stringify(plan, (name, value) => {
     if (name === 'objectId') ids.add(value);
-    return value;
+    return name === 'custom' ? undefined : value;
   });
   return ids;
 }
 
 function withNewIds(plan: Plan, needs: Wish['needs']): Plan {
-  return JSON.parse(JSON.stringify(plan), (name, value) =>
-    name === 'objectId' && needs.has(value) ? withOrgPrefix(plan._org, crypto.randomUUID()) : value,
-  );
+  return replaceIds(plan, (id) => (needs.has(id) ? withOrgPrefix(plan._org, crypto.randomUUID()) : id));
 }
 
 function toText(plan: Plan, revision: number | undefined): string {

@@ -1,8 +1,10 @@
-import type { Decision, Note } from '../../insurance/plan-files/decision.ts';
+import { type Decision, isWritten, type Note } from '../../insurance/plan-files/decision.ts';
 import type { Step } from '../../insurance/plan-files/steps.ts';
 import { writeLine } from '../../insurance/rules/document/describe.ts';
 import type { ProgressBar } from '../../src/commands/progress-bar.ts';
+import { countRemovedCustom } from '../../src/plan/custom.ts';
 import type { ImportOptions } from './options.ts';
+import { describeRemovedCustom } from './removed-custom.ts';
 import { placeReport } from './report-path.ts';
 import { UnreadableCells } from './unreadable-cells.ts';
 
@@ -79,7 +81,10 @@ export class Report {
     else this.#say(`${text} For their names, add --list-outliers.`);
   }
 
-  #addDecision({ label, cells, notes, reverted }: Decision): void {
+  #addDecision(decision: Decision): void {
+    const { label, cells, notes, reverted, former, plan } = decision;
+    const removedCustom = former !== undefined && isWritten(decision) ? countRemovedCustom(former, plan) : 0;
+    if (removedCustom > 0) this.#say(describeRemovedCustom(label, removedCustom));
     if (reverted !== undefined) this.#warnOfReverts(label, reverted.map(writeLine));
     for (const cell of cells) this.#cells.add(cell);
     if (notes.length > 0) this.#hasGaps = true;

@@ -13,6 +13,7 @@ export interface Answer {
   readonly status: number;
   readonly etag?: string;
   readonly outcome?: 'created' | 'replaced' | 'deleted' | 'unchanged';
+  readonly removedCustom?: number;
   /** A proxy may leave out properties. */
   readonly problem?: Partial<components['schemas']['Problem']>;
 }
@@ -35,6 +36,8 @@ export interface Target {
   readonly existing: 'keep' | 'replace';
   /** Whether the API refuses what is probably a mistake, such as a plan that ends before it begins. */
   readonly isStrict?: boolean;
+  /** Whether answers have `removedCustom`. Up to 1.4.0, the API ignores that. */
+  readonly countsRemovedCustom?: boolean;
   /** The headers that name the change set. */
   readonly change?: Readonly<Record<string, string>>;
 }
@@ -268,13 +271,18 @@ export class Sender {
 export const endLine = (bytes: Uint8Array) => Buffer.concat([bytes, Buffer.from('\n')]);
 
 function post(lines: readonly Uint8Array[], target: Target, signal: AbortSignal): Promise<Response> {
-  const { url, token, existing, isStrict, change } = target;
+  const { url, token, existing, isStrict, countsRemovedCustom, change } = target;
+  const preferences = [
+    isStrict && 'handling=strict',
+    'read-ahead',
+    countsRemovedCustom && 'count-removed-custom',
+  ];
   return fetch(`${url}/v1/imports?existing=${existing}&hasToken=true`, {
     method: 'POST',
     headers: {
       authorization: `Bearer ${token}`,
       'content-type': 'application/x-ndjson',
-      prefer: isStrict ? 'handling=strict, read-ahead' : 'read-ahead',
+      prefer: preferences.filter(Boolean).join(', '),
       ...change,
     },
     // The API requires a body, and skips a blank line.

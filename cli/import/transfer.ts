@@ -20,6 +20,7 @@ import { toLines } from './lines.ts';
 import type { ImportOptions } from './options.ts';
 import type { PlanChecks } from './plan-checks.ts';
 import { openSource, warnIfCut } from './read-plans.ts';
+import { warnOfRemovedCustom } from './removed-custom.ts';
 import { type Connection, sendAll } from './send-all.ts';
 import { type Answer, maxLineBytes, Sender } from './sender.ts';
 import type { TableWriter } from './table-writer.ts';
@@ -131,6 +132,7 @@ async function openTransfer(
       hasWarned = true;
       bar.say(blindWarning);
     }
+    warnOfRemovedCustom(answer, bar);
     position = {
       offset: begin.offset + line.end,
       lines: number,
@@ -197,7 +199,12 @@ export async function transfer(
   const connection: Connection = {
     ...api,
     signal,
-    target: { ...target, isStrict: table !== undefined, change: opened.changeHeaders },
+    target: {
+      ...target,
+      isStrict: table !== undefined,
+      countsRemovedCustom: table === undefined && replace === true,
+      change: opened.changeHeaders,
+    },
     diagnose: (token) => checkUrl(api.url, token, signal),
     say: (text) => bar.say(text),
   };
@@ -244,6 +251,7 @@ async function resolveFailed(
     const lines = readLines(new Blob([texts.join('\n')]).stream().getReader(), maxLineBytes);
     const sender = new Sender(lines, (_, answer) => found.push(answer));
     finished &&= await sendAll(sender, connection);
+    for (const answer of found) warnOfRemovedCustom(answer, connection);
     first.keepToken(sender.token);
     return found;
   });

@@ -1,9 +1,11 @@
 /** Collects plans for publishing. It keeps them as texts, each distinct one once, so that a whole country fits in memory. */
+
 import { stateOfCounty } from '../../insurance/places/counties.ts';
 import { type PackedPlans, packBenefit } from '../../insurance/published/packed-plans.ts';
 import type { PackedTerms } from '../../insurance/published/packed-terms.ts';
 import { listSoldCounties } from '../../insurance/rules/document/stated-rates.ts';
 import { toQuotedTerms } from '../../insurance/rules/rating/rate-card.ts';
+import { withoutCustom } from '../../src/plan/custom.ts';
 import type { Plan } from '../../src/plan/types.ts';
 
 export interface KeptPlan {
@@ -34,7 +36,7 @@ export class PlanGroups {
 
   /** Replaces a plan with the same ID. Returns false for one that no quote can find, because it has no year or state. */
   add(plan: Plan): boolean {
-    const { benefits, premiums, ...rest } = plan;
+    const { benefits, premiums, ...rest } = withoutCustom(plan);
     const { objectId, planYear, issuer = '' } = plan;
     const counties = listSoldCounties(plan).toSorted();
     const states = listStates(plan, counties);

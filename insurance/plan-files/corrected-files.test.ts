@@ -239,3 +239,16 @@ test('while the history lags, a plan that may have edits stays', async () => {
   store.isHistoryBehind = true;
   expect((await store.import(writeMarket([one]))).kinds).toEqual(['kept', 'kept']);
 });
+
+test.each([false, true])('corrected files keep custom fields (overwrites: %p)', async (overwrites) => {
+  const toFiles = (copay) =>
+    writeMarket([{ number: 1, variants: ['01'], benefits: { 'Specialist Visit': copay } }]);
+  const store = new MemoryStore();
+  await store.import(toFiles('$20'));
+  const [plan] = Object.values(store.plans);
+  const custom = { copay: 1, text: ['b', 'a'] };
+  store.write(plan.objectId, { ...plan, custom, benefits: [{ ...plan.benefits[0], custom }] });
+  const { said } = await store.import(toFiles('$25'), { overwrites });
+  expect(said.join()).not.toContain('custom');
+  expect(Object.values(store.plans)).toMatchObject([{ custom, benefits: [{ copay: 25, custom }] }]);
+});

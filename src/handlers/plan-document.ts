@@ -1,5 +1,6 @@
 import { tree } from '../es/generated/tree.ts';
 import { canonical } from '../lib/json/canonical.ts';
+import { countCustomValues, maxCustomValues } from '../plan/custom.ts';
 import { forEachNode, forEachPossibleNode } from '../plan/document/tree.ts';
 import { states } from '../plan/states.ts';
 import type { Plan } from '../plan/types.ts';
@@ -23,15 +24,21 @@ export function toDocument(plan: Plan, strict = false): PlanDocument {
   const org = plan._org;
   const objects: string[] = [];
   let isOfOneOrg = true;
+  let customValues = 0;
   forEachNode(tree, plan, (id, node) => {
     objects.push(id);
     isOfOneOrg &&= node['_org'] === org;
+    customValues += countValues(node['custom']);
   });
-  const isValidTree = isOfOneOrg && new Set(objects).size === objects.length;
+  const isValidTree =
+    isOfOneOrg && new Set(objects).size === objects.length && customValues <= maxCustomValues;
   // `treeFaults` walks the tree again to find each fault's JSON pointer, so a valid plan skips it.
   const faults = [...(isValidTree ? [] : treeFaults(plan)), ...(strict ? strictFaults(plan) : [])];
   return { org, objects, body: canonical(plan), faults };
 }
+
+const countValues = (custom: unknown): number =>
+  typeof custom === 'object' && custom !== null ? countCustomValues(custom) : 0;
 
 /** UTF-8 needs at most three bytes for a code unit of UTF-16. */
 const maxBytesPerUnit = 3;
@@ -58,14 +65,14 @@ export function withoutMove(faults: readonly Fault[]): Fault[] {
 
 /**
  * Returns the faults of a plan that no schema can express: every object must belong to the plan's organization, and
- * each objectId must occur once, or one document would overwrite another in the index. Further ones than `maxFaults`
- * are omitted.
+ * each objectId must occur once, or one document would overwrite another in the index. Its custom values must be within
+ * their limit. Further faults than `maxFaults` are omitted.
  *
  * If the schema rejects the plan, too, one answer can list all faults. So values that are not objects, ids or
  * organizations are skipped: the schema reports them.
  */
 export function treeFaults(body: unknown): Fault[] {
-  const faults: Fault[] = [];
+  const faults = customFaults(body);
   const seen = new Map<string, string>();
   let planOrg: unknown;
   forEachPossibleNode(tree, body, (pointer, { _org: org, objectId }) => {
@@ -78,6 +85,19 @@ export function treeFaults(body: unknown): Fault[] {
     else faults.push({ pointer: `${pointer}/objectId`, detail: `is already used by ${first || 'the plan'}` });
   });
   return faults.slice(0, maxFaults);
+}
+
+/** Points to the `custom` with which a plan passes its limit. */
+function customFaults(body: unknown): Fault[] {
+  let total = 0;
+  let pointer: string | undefined;
+  forEachPossibleNode(tree, body, (owner, { custom }) => {
+    total += countValues(custom);
+    if (total > maxCustomValues) pointer ??= `${owner}/custom`;
+  });
+  if (pointer === undefined) return [];
+  const detail = `exceeds the limit of ${maxCustomValues} custom values in a plan; this plan has ${total}, so remove fields or shorten lists`;
+  return [{ pointer, detail }];
 }
 
 /**

@@ -46,6 +46,10 @@ export function parsePreferences(header: string | undefined): Preferences {
 /** Returns whether `Prefer` asks an import to read its body before it responds. */
 export const prefersReadAhead = (header = ''): boolean => listPreferences(header).has('read-ahead');
 
+/** Returns whether `Prefer` asks an import to say how many custom fields each line removes. */
+export const prefersRemovedCustom = (header = ''): boolean =>
+  listPreferences(header).has('count-removed-custom');
+
 /** Returns the value of each preference, by its name. */
 function listPreferences(header: string): ReadonlyMap<string, string> {
   const found = new Map<string, string>();

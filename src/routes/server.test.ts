@@ -416,7 +416,7 @@ describe('request bodies', () => {
     ['a plan', true, '/v1/plans', { ...plan, color: 'red' }],
     ['a child', false, '/v1/plans', { ...plan, planCostShares: { ...plan.planCostShares, color: 'red' } }],
     ['a query', false, '/v1/search', { query: { term: { color: 'red' } } }],
-  ])('with an unknown property in %s are pointed to attributes: %p', async (_, isAdvised, path, body) => {
+  ])('with an unknown property in %s are pointed to custom: %p', async (_, isAdvised, path, body) => {
     const { errors } = await readProblem(await send('POST', path, json, JSON.stringify(body)));
     const { detail } = errors.find(({ pointer }) => pointer.endsWith('/color'));
     expect(detail.includes('; put your own properties in "custom"')).toBe(isAdvised);

@@ -9,6 +9,7 @@ const copayMax = [
 
 const riders = [
   `          x-index: { relation: benefit }
+        custom: { $ref: '#/components/schemas/Custom' }
 `,
   `        riders:
           type: array

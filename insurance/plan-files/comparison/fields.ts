@@ -77,6 +77,8 @@ function listValues({ benefits = [], premiums = [], ...plan }: ComparedPlan, isC
   function addMembers(outer: Field, owner: unknown, members: Record<string, unknown>): void {
     for (const name in members) {
       if (ignored.has(name)) continue;
+      // Custom fields are private, and no part of a market. An attribute or a document may have that name, too.
+      if (name === 'custom' && typeof members[name] === 'object') continue;
       const field = enter(outer, name);
       if (!tables.has(name)) add(field, owner, members[name]);
       else if (needsValues(field))

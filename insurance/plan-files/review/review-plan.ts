@@ -1,6 +1,8 @@
 /** Turns the decisions about a plan's variants into one change of the whole plan, and checks it as the plan sheet does. */
 
+import { count } from '../../../src/lib/count.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
+import { countRemovedCustom } from '../../../src/plan/custom.ts';
 import { listNewFindings } from '../../rules/checks/check-changes.ts';
 import type { EditFinding } from '../../rules/checks/finding.ts';
 import { type ChangeLine, removed, writeLine } from '../../rules/document/describe.ts';
@@ -51,9 +53,20 @@ export async function reviewPlan(
     changes: kind === 'changed' ? gather(written, describeVariant, writeLine) : [],
     findings: written.length === 0 ? [] : listNewFindings(variants),
     notes: gather(decided, listNotes, ({ text }) => text),
-    remarks: written.length === 0 ? [] : gather(decided, remarks, ({ text }) => text),
+    remarks:
+      written.length === 0
+        ? []
+        : [
+            ...gather(decided, remarks, ({ text }) => text),
+            ...gather(written, remarkOnCustom, ({ text }) => text),
+          ],
   };
   return { plan, written };
+}
+
+function remarkOnCustom({ before, after }: VariantChange): { readonly text: string }[] {
+  const fields = before === undefined ? 0 : countRemovedCustom(before, after);
+  return fields === 0 ? [] : [{ text: `loses ${count(fields, 'custom field')}` }];
 }
 
 function findKindOfChange(

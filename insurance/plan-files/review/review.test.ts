@@ -287,3 +287,37 @@ describe('markets', () => {
     expect((await review(store, toTable({ '01': 90 }))).withdrawals).toHaveLength(cleared);
   });
 });
+
+describe('custom fields', () => {
+  const addCustom = (plan, custom) => ({
+    ...plan,
+    custom,
+    benefits: plan.benefits.map((benefit) => ({ ...benefit, custom })),
+  });
+  const numbered = () => makeSilver(1).map((plan, number) => addCustom(plan, { number }));
+
+  test('stay in their variants while a price is passed on', async () => {
+    const store = openStore(numbered());
+    await apply(store, toTable({ '01': 90 }));
+    expect(readCopays(store).slice(0, 4)).toEqual([90, 90, 0, 90]);
+    expect(read(store, ({ custom }) => custom.number)).toEqual([0, 1, 2, 3, 4, 5, 6]);
+    expect(read(store, ({ benefits }) => benefits[0].custom.number)).toEqual([0, 1, 2, 3, 4, 5, 6]);
+  });
+
+  test('are not passed on, and are described without dollar signs', async () => {
+    const store = openStore();
+    const { plans } = await apply(store, JSON.stringify(addCustom(makeSilver(1)[1], { copay: 5 })));
+    expect(plans[0].writes).toBe(1);
+    expect(plans[0].changes.map(writeLine)).toContain('Specialist Visit, custom field copay: 5');
+  });
+
+  test('go with a removed benefit in each variant that follows, and the review says so', async () => {
+    const [, plan] = numbered();
+    const { plans } = await review(
+      openStore(numbered()),
+      JSON.stringify({ ...plan, benefits: plan.benefits.slice(1) }),
+    );
+    const objectIds = ['00', '01', '03'].map((variant) => `a:${toId(variant)}:2026`);
+    expect(plans[0].remarks).toEqual([{ text: 'loses 1 custom field', objectIds }]);
+  });
+});

@@ -1,4 +1,5 @@
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import { hasCustom, withoutCustom } from '../../../src/plan/custom.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { nameRates } from '../../rules/document/rate-periods.ts';
 import { toCsv } from '../../sheets/csv.ts';
@@ -55,20 +56,28 @@ export class PlanTable {
     rows: 0,
   };
   #org: string | undefined;
+  #omitsCustom = false;
 
   /** Adds the columns of a plan. Returns why it does not fit into a table; undefined if it does. */
   add({ plan, revision }: PlanAtRevision): string | undefined {
     this.#org ??= plan._org;
     if (plan._org !== this.#org)
       return `it belongs to ${plan._org}. Export each organization to a separate file`;
-    const loss = findLoss(plan);
+    const loss = findLoss(withoutCustom(plan));
     if (loss !== undefined) return loss;
+    this.#omitsCustom ||= hasCustom(plan);
     for (const sheet of [this.#plans, this.#premiums]) {
       const rows = sheet.toRows(plan, revision);
       for (const name of rows.flatMap(Object.keys)) sheet.columns.add(name);
       sheet.rows += rows.length;
     }
     return undefined;
+  }
+
+  /** Says what the table lacks of the plans in it; undefined if nothing. */
+  get omission(): string | undefined {
+    if (!this.#omitsCustom) return undefined;
+    return 'The table leaves out custom fields. Importing it keeps the stored ones, and an .ndjson export has them.';
   }
 
   get hasPremiums(): boolean {

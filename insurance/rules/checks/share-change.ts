@@ -1,5 +1,6 @@
 /** Passes a change of one variant on to another variant of the same plan, as far as the two must agree. */
 
+import { withCustomOf, withoutCustom } from '../../../src/plan/custom.ts';
 import { mergePlans, priceMembers } from '../../../src/plan/document/merge.ts';
 import { findKind } from '../../../src/plan/kind.ts';
 import type { Benefit, Plan } from '../../../src/plan/types.ts';
@@ -14,6 +15,11 @@ const isStandard = (plan: Plan): boolean => standardVariants.some((each) => each
 
 /** Returns the sibling with the change. It keeps each value in which it already differs from `from`. */
 export function shareChange(from: Plan, to: Plan, sibling: Plan): Plan {
+  // Custom fields belong to one variant. They are not passed on, and do not keep a benefit from being removed.
+  return withCustomOf(sibling, shareTerms(withoutCustom(from), withoutCustom(to), withoutCustom(sibling)));
+}
+
+function shareTerms(from: Plan, to: Plan, sibling: Plan): Plan {
   const shared = isStandard(to) && isStandard(sibling) ? sharedByStandard : sharedByAll;
   const own = Object.entries(sibling).filter(([name]) => !shared.includes(name));
   const asSibling = (plan: Plan): Plan => {

@@ -2,10 +2,16 @@
 
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { isObject, type Json } from '../../../src/lib/json/value.ts';
-import { type Difference, findDifference, type ValueChange } from '../../../src/plan/document/difference.ts';
+import { type CustomChild, isCustomFieldPath, isCustomPath, nameChild } from '../../../src/plan/custom.ts';
+import {
+  compareCustom,
+  type Difference,
+  findDifference,
+  type ValueChange,
+} from '../../../src/plan/document/difference.ts';
 import { findHighestCopay } from '../../../src/plan/document/merge.ts';
 import { escapeStep } from '../../../src/plan/document/tree.ts';
-import type { Plan } from '../../../src/plan/types.ts';
+import type { Custom, Plan } from '../../../src/plan/types.ts';
 import { type Price, toMoney, toPrice } from '../care/cost-sharing.ts';
 
 /** A change as people would say it: `Primary care visit: $30 copay → $35 copay`. */
@@ -69,8 +75,23 @@ export function describeRevisions(plan: Plan, revisions: readonly (readonly Chan
   };
   return revisions.map((changes) => {
     const groups = groupBy(changes, ({ path }) => pricePath.exec(path)?.[1] ?? path);
-    return [...groups].flatMap(([path, group]) => describeGroup(path, group));
+    return [...groups].flatMap(([path, group]) => [
+      ...describeGroup(path, group),
+      ...group.flatMap(describeCustomOfChild),
+    ]);
   });
+}
+
+/** Lists the custom fields that come or go with a benefit or a service, whose own line does not show them. */
+function describeCustomOfChild({ path, from, to }: Change): ChangeLine[] {
+  const customPath = `${path}/custom`;
+  if (!isCustomPath(customPath)) return [];
+  // Only a benefit or a service has such a path.
+  const [before, after] = [from, to] as (CustomChild | undefined)[];
+  const child = before ?? after;
+  if (child?.custom === undefined) return [];
+  const services = new Map([[path.slice(path.lastIndexOf('/') + 1), nameChild(child)]]);
+  return describeValue({ path: customPath, from: before?.custom, to: after?.custom }, services);
 }
 
 const toLine = (name: string, from: string | undefined, to = removed): ChangeLine =>
@@ -114,6 +135,11 @@ function listServiceNames({ benefits = [], linkedPlanServices }: Plan): Readonly
 
 /** Lists each value of an added rating area, so that a typo is seen. */
 function describeValue({ path, from, to }: Change, services: ReadonlyMap<string, string>): ChangeLine[] {
+  if (isCustomPath(path)) {
+    // The path says what the values are.
+    const fields = [...compareCustom(path, from as Custom | undefined, to as Custom | undefined)];
+    if (fields.length > 0) return fields.flatMap((field) => describeValue(field, services));
+  }
   const name = describePlace(path, services);
   if (path.startsWith('/premiums/') && to === undefined && isObject(from as Json))
     return [{ name, to: removed }];
@@ -131,6 +157,10 @@ const containers = new Set(['planCostShares', 'otherTiers', 'planserviceCostShar
 
 /** Names a path: `Specialist visit, out of network, copay`, or `Rating area 10, age 40`. */
 export function describePlace(path: string, services: ReadonlyMap<string, string>): string {
+  if (isCustomFieldPath(path)) {
+    const end = path.lastIndexOf('/');
+    return `${describePlace(path.slice(0, end), services)} field ${path.slice(end + 1)}`;
+  }
   const [first = '', key = '', ...rest] = path.slice(1).split('/');
   const list = (steps: readonly string[]) => steps.filter((step) => !containers.has(step)).map(toWords);
   let parts = list([first, key, ...rest]);
@@ -166,6 +196,8 @@ const moneyPath = /(copay|deductible|limit|cost|PerPerson|maxCoinsurance|prices\
 const maxJsonLength = 100;
 
 function writeValue(path: string, value: unknown): string {
+  // Its name says nothing about its unit, and only JSON tells 4.5 from "4.5".
+  if (isCustomFieldPath(path)) return JSON.stringify(value);
   if (typeof value === 'number' && sharePath.test(path)) return `${Number((value * 100).toFixed(6))}%`;
   if (typeof value === 'number' && moneyPath.test(path)) return toMoney(value);
   if (typeof value !== 'object') return String(value);

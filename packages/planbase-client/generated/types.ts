@@ -1778,6 +1778,8 @@ export interface components {
             etag: components["schemas"]["EntityTag"];
             /** @enum {string} */
             outcome: "created" | "replaced" | "unchanged";
+            /** @description With `Prefer: count-removed-custom`, how many custom fields the plan has lost, if any. */
+            removedCustom?: number;
         } | {
             line: components["schemas"]["LineNumber"];
             objectId: components["schemas"]["ObjectId"];
@@ -6339,6 +6341,8 @@ export interface operations {
             /** @description A page of plans. */
             200: {
                 headers: {
+                    /** @description Present if `custom` was left out of a plan, because the request has no token. */
+                    "Cache-Control"?: "no-store";
                     Link: components["headers"]["NextLink"];
                     [name: string]: unknown;
                 };
@@ -7003,7 +7007,8 @@ export interface operations {
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
-                    "Cache-Control": components["headers"]["CacheControl"];
+                    /** @description Clients may cache the response, but must revalidate it before use. It is `no-store` if `custom` was left out, because the request has no token. No `If-Match` accepts the `ETag` of such a copy. */
+                    "Cache-Control": "private, no-cache" | "no-store";
                     "Cache-Status": components["headers"]["CacheStatus"];
                     Age: components["headers"]["Age"];
                     [name: string]: unknown;
@@ -8676,7 +8681,7 @@ export interface operations {
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description With `handling=strict` (RFC 7240), the import rejects the same plans as a strict write. With `read-ahead`, it reads the whole body, or its first 1,000 lines or 2 MiB, before it writes or responds. A request within those limits then cannot stall behind nginx, which may stop sending once a response has begun.
+                 * @description With `handling=strict` (RFC 7240), the import rejects the same plans as a strict write. With `read-ahead`, it reads the whole body, or its first 1,000 lines or 2 MiB, before it writes or responds. A request within those limits then cannot stall behind nginx, which may stop sending once a response has begun. With `count-removed-custom`, the result of a line that removes custom fields has `removedCustom`.
                  * @example handling=strict
                  */
                 Prefer?: string;

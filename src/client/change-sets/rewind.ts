@@ -1,6 +1,8 @@
 /** Calculates the way back from any number of writes: the versions that plans pass, and the transactions that store them. */
+
 import { tree } from '../../es/generated/tree.ts';
 import { canonical } from '../../lib/json/canonical.ts';
+import { replaceIds } from '../../plan/document/replace-ids.ts';
 import { type Reversed, reverseChange } from '../../plan/document/reverse.ts';
 import { listIds } from '../../plan/document/tree.ts';
 import { withOrgPrefix } from '../../plan/id.ts';
@@ -79,9 +81,7 @@ export function findSteps(present: Versions, stops: readonly Stop[]): Versions[]
 function withOnly(own: ReadonlySet<string>, plan: Version): Version {
   const passing = new Set(listObjects(plan).filter((id) => !own.has(id)));
   if (plan === undefined || passing.size === 0) return plan;
-  return JSON.parse(JSON.stringify(plan), (name, value) =>
-    name === 'objectId' && passing.has(value) ? withOrgPrefix(plan._org, `undo-${newId()}`) : value,
-  );
+  return replaceIds(plan, (id) => (passing.has(id) ? withOrgPrefix(plan._org, `undo-${newId()}`) : id));
 }
 
 function countReachable(state: Versions, stops: readonly Stop[]): number {

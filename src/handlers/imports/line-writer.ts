@@ -1,6 +1,7 @@
 import type { Principal } from '../../auth/principal.ts';
 import { Failure } from '../../lib/failure.ts';
 import type { Line } from '../../lib/json/lines.ts';
+import { bodyHasCustom, countRemovedCustom } from '../../plan/custom.ts';
 import { joinFacts } from '../../revision-facts.ts';
 import { problem } from '../../routes/answer.ts';
 import type { components } from '../../routes/generated/types.ts';
@@ -28,6 +29,8 @@ export interface ImportOptions {
   readonly existing: 'keep' | 'replace';
   /** Whether to refuse plans that are valid, but probably a mistake. */
   readonly strict: boolean;
+  /** Whether an answer says how many custom fields its line has removed, which costs a read of the stored plan. */
+  readonly countsRemovedCustom?: boolean;
   /** Whether the client has sent nothing for too long. */
   readonly isIdle: () => boolean;
 }
@@ -121,6 +124,8 @@ export class LineWriter {
     const write = { ...document, ...author, facts };
     try {
       requireOwnStore(context);
+      // Every kind of line waits for this read, so that none overtakes a line that frees one of its objects.
+      const removedCustom = this.#options.countsRemovedCustom ? await this.#countRemovedCustom(document) : 0;
       if (document.body === '') {
         const ifMatch = base === undefined ? [] : [base];
         const outcome = await this.#send({ operation: 'delete', plan, ...author, facts, ifMatch });
@@ -136,7 +141,8 @@ export class LineWriter {
       const upsert = base === undefined;
       const replace = { ...write, ...ifMatch, operation: 'replace', upsert } as const;
       const outcome = await this.#send(replace);
-      if (outcome.outcome !== 'precondition-failed') return answerTo(number, document, principal, outcome);
+      if (outcome.outcome !== 'precondition-failed')
+        return answerTo(number, document, principal, outcome, removedCustom);
       // The line itself may have changed the plan, if it is sent again.
       const current = await readPlan(context.store, author.caller, plan);
       const isSame = current !== undefined && current.body === document.body;
@@ -150,6 +156,14 @@ export class LineWriter {
       this.#refusal = error.code === 'unavailable' ? error.detail : 'The store cannot be reached.';
       return failed(number, problem(error.code, { detail: error.detail }), plan);
     }
+  }
+
+  async #countRemovedCustom({ plan, body }: Pick<LineDocument, 'plan' | 'body'>): Promise<number> {
+    const { context, author } = this.#options;
+    const stored = await readPlan(context.store, author.caller, plan);
+    const isReplaced = stored !== undefined && body !== '' && body !== stored.body;
+    if (!isReplaced || !bodyHasCustom(stored.body)) return 0;
+    return countRemovedCustom(JSON.parse(stored.body), JSON.parse(body));
   }
 
   async #send<Request extends CommitRequest>(request: Request): Promise<OutcomeOf<Request>> {
@@ -174,12 +188,20 @@ function answerTo(
   { plan: objectId, org, body }: Pick<LineDocument, 'plan' | 'org' | 'body'>,
   principal: Principal,
   outcome: LineOutcome,
+  removedCustom = 0,
 ): Answer {
   switch (outcome.outcome) {
     case 'committed': {
       const etag = entityTag(outcome.revision);
       if (outcome.created === true) return { line, objectId, status: 201, etag, outcome: 'created' };
-      return { line, objectId, status: 200, etag, outcome: 'replaced' };
+      return {
+        line,
+        objectId,
+        status: 200,
+        etag,
+        outcome: 'replaced',
+        ...(removedCustom > 0 && { removedCustom }),
+      };
     }
     case 'unchanged':
       return { line, objectId, status: 200, etag: entityTag(outcome.revision), outcome: 'unchanged' };

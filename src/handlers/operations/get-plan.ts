@@ -6,7 +6,8 @@ import { type Context, toCaller } from '../context.ts';
 import { findAsOf } from '../find-as-of.ts';
 import { acquireSlot } from '../limits.ts';
 import { notFound, preconditionFailed } from '../problems.ts';
-import { decodeChangeToken, entityTag, evaluate } from '../revision-names.ts';
+import { toPublicCopy } from '../public-copy.ts';
+import { decodeChangeToken, entityTag, evaluate, readTags } from '../revision-names.ts';
 
 /** Request directives that require current data (RFC 9111 §5.2.1). */
 const revalidating = /(?:^|,)[ \t]*(?:no-cache|max-age=0+)[ \t]*(?:,|$)/i;
@@ -37,7 +38,17 @@ async function getPublicPlan(request: Requests['getPlan'], context: Context) {
     token: decodeChangeToken(headers['change-token']),
     revalidate: true,
   });
-  return answerWith(plan, headers, context);
+  const copy = plan && toPublicCopy(plan);
+  if (plan === undefined || copy === undefined) return answerWith(plan, headers, context);
+  context.counts.cacheRead(plan.status);
+  // No tag stands for this copy, so each one fails in `If-Match`, and none gives 304.
+  if (Array.isArray(readTags(headers['if-match']))) {
+    const detail =
+      'Without a token, you get this plan without its custom fields, so no ETag matches. Send a token, or leave out `If-Match`.';
+    return problem('precondition-failed', { detail, headers: {} });
+  }
+  const fields = { etag: copy.etag, 'cache-control': 'no-store', 'cache-status': plan.status } as const;
+  return { status: 200, headers: fields, body: new Json<Plan>(copy.body) } as const;
 }
 
 /** Reads the plan as it was at a time in milliseconds; `NaN` if the client sent none. */

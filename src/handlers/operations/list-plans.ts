@@ -14,6 +14,7 @@ import { acquireSlot, chargedTo } from '../limits.ts';
 import { findPage } from '../lists/find-page.ts';
 import { isCost, type ListOrder, type Shopper } from '../lists/list-request.ts';
 import { findPageByPhrase } from '../lists/reading.ts';
+import { toPublicCopy } from '../public-copy.ts';
 import { decodeChangeToken, entityTag } from '../revision-names.ts';
 import type { InsuredContext } from '../seam.ts';
 
@@ -59,9 +60,12 @@ export const listPlans: Handlers<InsuredContext>['listPlans'] = async (request, 
   await confirmComplete();
   const next = toNext('/v1/plans', query, end && encodeCursor(toList(sort), JSON.stringify(end)));
   const more = { ...counted, ...(isForeign && { unmatched: ['org' as const] }), ...next.members };
-  const body = include.includes('plan')
-    ? await withPlans(context, caller, items, more)
-    : { items: items.map((item) => ({ ...item, etag: entityTag(item.revision) })), ...more };
+  if (include.includes('plan')) {
+    const { body, hidesCustom } = await withPlans(context, caller, items, more);
+    const caching = hidesCustom && ({ 'cache-control': 'no-store' } as const);
+    return { status: 200, headers: { ...next.headers, ...caching }, body };
+  }
+  const body = { items: items.map((item) => ({ ...item, etag: entityTag(item.revision) })), ...more };
   return { status: 200, headers: next.headers, body };
 };
 
@@ -142,21 +146,26 @@ function refuseContradictions(query: Requests['listPlans']['query']): void {
   if (detail !== undefined) throw new Failure('malformed-parameter', detail);
 }
 
-/** Adds the stored plans to a page, without parsing them. */
+/** Adds the stored plans to a page. It parses only those whose custom fields it must hide. */
 async function withPlans(
   { store }: Context,
   caller: Caller,
   items: readonly PlanSummary[],
   more: Omit<PlanPage, 'items'>,
-): Promise<Json<PlanPage>> {
+): Promise<{ readonly body: Json<PlanPage>; readonly hidesCustom: boolean }> {
   const plans = await Promise.all(items.map(({ objectId }) => readPlan(store, caller, objectId)));
+  const copies = caller.isAnonymous ? plans.map((plan) => plan && toPublicCopy(plan)) : [];
   const texts = items.map((item, index) => {
-    const plan = plans[index];
-    const summary = JSON.stringify({ ...item, etag: entityTag(plan?.revision ?? item.revision) });
-    return plan === undefined ? summary : `${summary.slice(0, -1)},"plan":${plan.body}}`;
+    const [plan, copy] = [plans[index], copies[index]];
+    const summary = JSON.stringify({
+      ...item,
+      etag: copy?.etag ?? entityTag(plan?.revision ?? item.revision),
+    });
+    return plan === undefined ? summary : `${summary.slice(0, -1)},"plan":${(copy ?? plan).body}}`;
   });
   // `items` comes first.
-  return new Json(JSON.stringify({ items: [], ...more }).replace('[]', () => `[${texts.join(',')}]`));
+  const text = JSON.stringify({ items: [], ...more }).replace('[]', () => `[${texts.join(',')}]`);
+  return { body: new Json(text), hidesCustom: copies.some((copy) => copy !== undefined) };
 }
 
 const maxValueLength = 1_024;

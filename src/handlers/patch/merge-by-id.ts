@@ -9,6 +9,8 @@ import { copy, isObject, type Json, type JsonObject, member, setMember } from '.
  * If a property holds one object, and the part has an object with an id that is not in the plan, the new object
  * replaces the old one.
  *
+ * In `custom`, each field is replaced whole, or a list could never shrink, and one named `objectId` identifies nothing.
+ *
  * @throws {JsonLimitError} if lists and objects would be nested deeper than `maxJsonDepth`: parts may be merged into
  * earlier parts
  */
@@ -39,6 +41,12 @@ function mergeObject({ object, depth }: Found, parts: JsonObject, merging: Mergi
   const inner = depth + 1;
   for (const [name, part] of Object.entries(parts)) {
     const existing = member(object, name);
+    if (name === 'custom' && isObject(part)) {
+      const fields = isObject(existing) ? existing : {};
+      for (const [field, value] of Object.entries(part)) setMember(fields, field, copy(value, inner + 1));
+      setMember(object, name, fields);
+      continue;
+    }
     if (Array.isArray(part)) {
       const list = Array.isArray(existing) ? existing : [];
       if (existing !== list && existing !== undefined) forget(existing, known);
@@ -121,7 +129,9 @@ function remember(value: Json, depth: number, known: Known): void {
   } else if (isObject(value)) {
     const id = readText(value, 'objectId');
     if (id !== undefined && !known.has(id)) known.set(id, { object: value, depth });
-    for (const inner of Object.values(value)) remember(inner, depth + 1, known);
+    for (const name of Object.keys(value)) {
+      if (name !== 'custom') remember(value[name] ?? null, depth + 1, known);
+    }
   }
 }
 

@@ -1,5 +1,7 @@
 import { groupBy } from '../../lib/group-by.ts';
-import { isObject, type Json, type JsonObject, member } from '../../lib/json/value.ts';
+import { canonical } from '../../lib/json/canonical.ts';
+import { equal, isObject, type Json, type JsonObject, member } from '../../lib/json/value.ts';
+import { isCustomPath } from '../custom.ts';
 import type { Plan } from '../types.ts';
 import { escapeStep } from './tree.ts';
 
@@ -22,7 +24,7 @@ export const maxChanges = 1_000;
 /**
  * Compares the content of two plans, or of two revisions of one. Ids, organizations and the order of lists do not count.
  * Benefits are matched by code. Those without one, and services, are matched by id, or by name between different plans.
- * Takes linear time.
+ * In `custom`, every name and the order of a list do count. Takes linear time.
  */
 export function findDifference(from: Plan, to: Plan): Difference {
   const isSamePlan = from.objectId === to.objectId;
@@ -62,9 +64,26 @@ function* compareValues(
   to: Json | undefined,
   isSamePlan: boolean,
 ): Generator<ValueChange, void> {
-  if (isObject(from) && isObject(to)) yield* compareMembers(path, from, to, isSamePlan);
-  else if (from !== to) {
-    yield { path, ...(from !== undefined && { from }), ...(to !== undefined && { to }) };
+  if (isObject(from) && isObject(to)) {
+    yield* isCustomPath(path) ? compareCustom(path, from, to) : compareMembers(path, from, to, isSamePlan);
+  } else if (from !== to) yield toChange(path, from, to);
+}
+
+const toChange = (path: string, from: Json | undefined, to: Json | undefined): ValueChange => ({
+  path,
+  ...(from !== undefined && { from }),
+  ...(to !== undefined && { to }),
+});
+
+/** Yields a change for each field that differs between two versions of a `custom`. */
+export function* compareCustom(
+  path: string,
+  from: JsonObject = {},
+  to: JsonObject = {},
+): Generator<ValueChange, void> {
+  for (const name of new Set([...Object.keys(from), ...Object.keys(to)])) {
+    const [before, after] = [member(from, name), member(to, name)];
+    if (!equal(before ?? null, after ?? null)) yield toChange(`${path}/${escapeStep(name)}`, before, after);
   }
 }
 
@@ -112,5 +131,6 @@ function toText(value: Json): string {
   if (Array.isArray(value)) return `[${value.map(toText).sort()}]`;
   if (!isObject(value)) return JSON.stringify(value);
   const names = Object.keys(value).filter((name) => !ids.has(name));
-  return `{${names.sort().map((name) => `${JSON.stringify(name)}:${toText(value[name] ?? null)}`)}}`;
+  const write = (name: string) => (name === 'custom' ? canonical(value[name]) : toText(value[name] ?? null));
+  return `{${names.sort().map((name) => `${JSON.stringify(name)}:${write(name)}`)}}`;
 }

@@ -1,4 +1,5 @@
 import { equal, isObject, type Json, type JsonObject, member, setMember } from '../../lib/json/value.ts';
+import { isCustomFieldPath, isCustomPath } from '../custom.ts';
 import type { Plan } from '../types.ts';
 import { readKey } from './difference.ts';
 import { escapeStep } from './tree.ts';
@@ -59,14 +60,14 @@ function merge(path: string, sides: Sides<Json | undefined>, conflicts: Conflict
   const [base, mine, theirs] = sides;
   if (isSame(mine, base)) return theirs;
   if (isSame(theirs, base) || isSame(mine, theirs)) return mine;
-  if (dictionaries.test(path)) {
+  if (dictionaries.test(path) || isCustomPath(path)) {
     const objects = sides.map((side) => side ?? {}) as unknown as Sides<JsonObject>;
     const merged = mergeObjects(path, objects, conflicts);
     return Object.keys(merged).length === 0 ? undefined : merged;
   }
   if (sides.every(isObject)) return mergeObjects(path, sides as unknown as Sides<JsonObject>, conflicts);
   const lists = sides.map((side = []) => (Array.isArray(side) ? toItems(side) : undefined));
-  if (lists.every((list) => list !== undefined))
+  if (!isCustomFieldPath(path) && lists.every((list) => list !== undefined))
     return mergeLists(path, lists as unknown as Sides<Items>, conflicts);
   conflicts.push({
     path,
@@ -81,7 +82,7 @@ function mergeObjects(path: string, sides: Sides<JsonObject>, conflicts: Conflic
   const merged: JsonObject = {};
   const add = (name: string, value: Json | undefined) =>
     value !== undefined && setMember(merged, name, value);
-  const isPriced = path.startsWith('/benefits/');
+  const isPriced = path.startsWith('/benefits/') && !isCustomPath(path);
   const names = new Set(sides.toReversed().flatMap(Object.keys));
   if (isPriced) {
     const prices = sides.map((side) => pick(side, priceMembers)) as unknown as Sides<JsonObject>;

@@ -9,6 +9,7 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
     200: {
       mediaType: 'application/json',
       headers: [
+        { name: 'cache-control', required: false, check: checks.checkListPlans200CacheControl },
         { name: 'link', required: false, check: checks.checkNextLink },
       ],
       content: { 'application/json': checks.checkPlanPage },
@@ -223,7 +224,7 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
     200: {
       mediaType: 'application/json',
       headers: [
-        { name: 'cache-control', required: true, check: checks.checkCreateQuote200CacheControl },
+        { name: 'cache-control', required: true, check: checks.checkListPlans200CacheControl },
       ],
       content: { 'application/json': checks.checkQuote },
     },
@@ -302,7 +303,7 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
     200: {
       mediaType: 'application/json',
       headers: [
-        { name: 'cache-control', required: true, check: checks.checkCreateQuote200CacheControl },
+        { name: 'cache-control', required: true, check: checks.checkListPlans200CacheControl },
       ],
       content: { 'application/json': checks.checkGroupQuote },
     },
@@ -979,7 +980,7 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
       mediaType: 'application/json',
       headers: [
         { name: 'etag', required: true, check: checks.checkEntityTag },
-        { name: 'cache-control', required: true, check: checks.checkCacheControl },
+        { name: 'cache-control', required: true, check: checks.checkGetPlan200CacheControl },
         { name: 'cache-status', required: true, check: checks.checkCacheStatus },
         { name: 'age', required: false, check: checks.checkAge },
       ],
@@ -2579,7 +2580,7 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
     200: {
       mediaType: undefined,
       headers: [
-        { name: 'cache-control', required: true, check: checks.checkCreateQuote200CacheControl },
+        { name: 'cache-control', required: true, check: checks.checkListPlans200CacheControl },
         { name: 'link', required: false, check: checks.checkNextLink },
         { name: 'change-token', required: false, check: checks.checkPosition },
       ],

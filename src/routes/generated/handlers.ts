@@ -629,7 +629,7 @@ export interface Requests {
 /** The responses that a handler may return, by operation. Header names are lower case. */
 export interface Answers {
   listPlans: 
-    | { readonly status: 200; readonly headers?: Only<{ readonly link?: NonNullable<operations['listPlans']['responses'][200]['headers']['Link']> }>; readonly body: Body<operations['listPlans']['responses'][200]['content']['application/json']> }
+    | { readonly status: 200; readonly headers?: Only<{ readonly 'cache-control'?: NonNullable<operations['listPlans']['responses'][200]['headers']['Cache-Control']>; readonly link?: NonNullable<operations['listPlans']['responses'][200]['headers']['Link']> }>; readonly body: Body<operations['listPlans']['responses'][200]['content']['application/json']> }
     | ProblemAnswer<'malformed-body' | 'malformed-parameter', Only<NoHeaders>>
     | ProblemAnswer<'unauthenticated' | 'invalid-token', Only<{ readonly 'www-authenticate': operations['listPlans']['responses'][401]['headers']['WWW-Authenticate'] }>>
     | ProblemAnswer<'insufficient-scope' | 'foreign-org' | 'insurance-off', Only<{ readonly 'www-authenticate'?: NonNullable<operations['listPlans']['responses'][403]['headers']['WWW-Authenticate']> }>>

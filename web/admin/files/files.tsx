@@ -127,6 +127,7 @@ function Download({ query, state }: { readonly query: Query; readonly state: Fil
           </button>
         )}
       </Loaded>
+      {state.downloaded?.omission !== undefined && <p>{state.downloaded.omission}</p>}
       {state.downloaded !== undefined && state.downloaded.left.length > 0 && (
         <>
           <p>These plans do not fit in a table and were left out of the file:</p>

@@ -16,9 +16,12 @@ export function useDownload() {
       [value].flat().map((each) => [name, `${each}`]),
     );
     try {
-      const { file, left } = await askWorker('download', { query: `${new URLSearchParams(pairs)}` });
+      const { file, left, omission } = await askWorker('download', {
+        query: `${new URLSearchParams(pairs)}`,
+      });
       saveFile(file, 'plans.xlsx');
-      setState({ problems: left.map((reason) => `Not in the workbook: ${reason}`) });
+      const problems = left.map((reason) => `Not in the workbook: ${reason}`);
+      setState({ problems: omission === undefined ? problems : [omission, ...problems] });
     } catch (error) {
       setState({ problems: [toReason(error)] });
     }

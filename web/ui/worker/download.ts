@@ -15,6 +15,8 @@ export interface Downloaded {
   readonly file: Blob;
   /** Plans that a table cannot hold, with the reason. */
   readonly left: readonly string[];
+  /** What the workbook lacks of the plans in it. */
+  readonly omission?: string | undefined;
 }
 
 /** With their variants, so many plans take about 1 GB of memory. */
@@ -43,7 +45,7 @@ export async function download(
     }
     onProgress(plans.length);
   }
-  return { file: await table.toWorkbook(() => plans), left: [...new Set(left)] };
+  return { file: await table.toWorkbook(() => plans), left: [...new Set(left)], omission: table.omission };
 }
 
 /** Returns the IDs of the list's plans and of the variants that they may have, in the order of the list. */

@@ -1,0 +1,36 @@
+import { expect, test } from 'bun:test';
+import plan from '../../test/fixtures/plan.json' with { type: 'json' };
+import { countRemovedCustom } from './custom.ts';
+import { findDifference } from './document/difference.ts';
+import { replaceIds } from './document/replace-ids.ts';
+
+const benefit = {
+  objectId: 'a',
+  objectType: 'benefit',
+  code: 'x-ray',
+  name: 'X-ray',
+  custom: { list: [1, 2] },
+};
+const twin = { ...benefit, objectId: 'b' };
+const withBenefits = (...benefits) => ({ ...plan, benefits });
+
+test.each([
+  ['gets another ID', 0, [benefit], [twin]],
+  ['gets another code', 0, [benefit], [{ ...benefit, code: 'other' }]],
+  ['is removed beside one with the same code', 1, [benefit, twin], [twin]],
+  ['drops a field named constructor', 1, [{ ...benefit, custom: { constructor: 1 } }], [benefit]],
+])('a benefit that %s loses %d fields', (_, count, before, after) => {
+  expect(countRemovedCustom(withBenefits(...before), withBenefits(...after))).toBe(count);
+});
+
+test('the order of a custom list counts even among benefits with one code', () => {
+  const reordered = { ...twin, custom: { list: [2, 1] } };
+  const { changes } = findDifference(withBenefits(benefit, twin), withBenefits(benefit, reordered));
+  expect(changes).toEqual([{ path: '/benefits/x-ray', to: reordered }]);
+});
+
+test('a field named objectId stays when the object with that ID gets another', () => {
+  const custom = { objectId: 'a' };
+  const replaced = replaceIds({ ...withBenefits(benefit), custom }, (id) => (id === 'a' ? 'b' : id));
+  expect(replaced).toEqual({ ...withBenefits(twin), custom });
+});

@@ -1,0 +1,92 @@
+/**
+ * A company's own fields, in `custom` of a plan, a benefit, or a linked service. Their names are data, so `objectId` or
+ * `copay` means nothing there. A list is one value, whose order counts.
+ */
+import type { Benefit, Custom, Plan } from './types.ts';
+
+/** For a whole plan. Without it, one write could become 100,000 documents in the search index. */
+export const maxCustomValues = 5_000;
+
+/** An empty list counts as one, because its name is work for the index, too. */
+export function countCustomValues(custom: object): number {
+  let count = 0;
+  for (const value of Object.values(custom)) count += Array.isArray(value) ? Math.max(value.length, 1) : 1;
+  return count;
+}
+
+/** Whether a path of a difference or a conflict leads to a `custom`. */
+export const isCustomPath = (path: string): boolean =>
+  /^(?:\/(?:benefits|linkedPlanServices)\/[^/]+)?\/custom$/.test(path);
+
+/** Whether such a path leads to one field in a `custom`. */
+export const isCustomFieldPath = (path: string): boolean =>
+  isCustomPath(path.slice(0, path.lastIndexOf('/')));
+
+/** A child of a plan that can have `custom`. */
+export type CustomChild = Benefit | Plan['linkedPlanServices'][number];
+
+export const listCustomChildren = ({ benefits = [], linkedPlanServices }: Plan): CustomChild[] => [
+  ...benefits,
+  ...linkedPlanServices,
+];
+
+export const nameChild = (child: CustomChild): string =>
+  'linkedService' in child ? child.linkedService.name : child.name;
+
+const listCustoms = (plan: Plan): Custom[] =>
+  [plan, ...listCustomChildren(plan)].flatMap(({ custom }) => custom ?? []);
+
+/** An empty `custom` does not count: generated Java clients send one with every object. */
+export const hasCustom = (plan: Plan): boolean =>
+  listCustoms(plan).some((custom) => Object.keys(custom).length > 0);
+
+/** Like `hasCustom`, for a plan's canonical text. A string cannot contain these characters, because it escapes quotes. */
+export const bodyHasCustom = (body: string): boolean => body.includes('"custom":{"');
+
+export const withoutCustom = (plan: Plan): Plan =>
+  listCustoms(plan).length > 0 ? replaceCustom(plan, new Map()) : plan;
+
+/** Gives a plan the custom fields of an earlier version of it, as far as it still has their benefits and services. */
+export function withCustomOf(earlier: Plan, plan: Plan): Plan {
+  const customs = new Map<object | undefined, Custom | undefined>([[plan, earlier.custom]]);
+  for (const [child, successor] of findSuccessors(earlier, plan)) customs.set(successor, child.custom);
+  return replaceCustom(plan, customs);
+}
+
+/** Counts the custom fields that a plan loses. `after` is undefined if it is deleted. */
+export function countRemovedCustom(before: Plan, after: Plan | undefined): number {
+  if (!hasCustom(before)) return 0;
+  const countMissing = (from: Custom = {}, to: Custom = {}) =>
+    Object.keys(from).filter((name) => !Object.hasOwn(to, name)).length;
+  let count = countMissing(before.custom, after?.custom);
+  for (const [child, successor] of findSuccessors(before, after))
+    count += countMissing(child.custom, successor?.custom);
+  return count;
+}
+
+/** @param customs by the plan or the child that gets them */
+function replaceCustom(plan: Plan, customs: ReadonlyMap<unknown, Custom | undefined>): Plan {
+  const replace = <Owner extends { custom?: Custom }>(owner: Owner) => {
+    const { custom: _, ...rest } = owner;
+    const custom = customs.get(owner);
+    return { ...rest, ...(custom && { custom }) };
+  };
+  return {
+    ...replace(plan),
+    linkedPlanServices: plan.linkedPlanServices.map(replace),
+    ...(plan.benefits && { benefits: plan.benefits.map(replace) }),
+  };
+}
+
+/** Finds what has become of each child: the one with its ID, or else a new one with its code or name. */
+function findSuccessors(before: Plan, after: Plan | undefined): Map<CustomChild, CustomChild | undefined> {
+  const toKey = (child: CustomChild) =>
+    `${child.objectType} ${'code' in child ? child.code : nameChild(child)}`;
+  const earlier = listCustomChildren(before);
+  const later = after === undefined ? [] : listCustomChildren(after);
+  const earlierIds = new Set(earlier.map(({ objectId }) => objectId));
+  const added = later.filter(({ objectId }) => !earlierIds.has(objectId));
+  const byId = new Map(later.map((child) => [child.objectId, child]));
+  const byKey = new Map(added.map((child) => [toKey(child), child]));
+  return new Map(earlier.map((child) => [child, byId.get(child.objectId) ?? byKey.get(toKey(child))]));
+}
