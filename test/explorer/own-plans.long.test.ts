@@ -13,6 +13,7 @@ const run = unique();
 const [org, otherOrg] = [`own-${run}.example`, `other-${run}.example`];
 const operator = await authorize({ scope: 'plans:read plans:write plans:admin' });
 const stored: string[] = [];
+const custom = { starRating: 4.5, isFeatured: true, owner: '<b>Kim</b>' };
 
 /** Stores a copy of Cedar Choice. */
 async function store(owner: string, id: string, changes: object = {}): Promise<void> {
@@ -38,13 +39,13 @@ const see = (words: string | RegExp) => page.getByText(words).first().waitFor();
 const listCells = () =>
   page.locator('.cell input').evaluateAll((inputs) => inputs.map(({ ariaLabel }) => ariaLabel));
 
-async function readAttributes(): Promise<unknown> {
+async function readPlan() {
   const headers = { ...operator, 'cache-control': 'no-cache' };
-  return (await (await call('GET', `/v1/plans/${org}:cedar`, { headers })).json()).attributes;
+  return (await call('GET', `/v1/plans/${org}:cedar`, { headers })).json();
 }
 
 test('Plans has the ID, the type, and the copay, and no empty column or filter', async () => {
-  await store(org, 'cedar', { attributes: { group: 'north', review: 'open' } });
+  await store(org, 'cedar', { attributes: { group: 'north', review: 'open' }, custom });
   await page.goto(`${api}/explore`);
   await signIn(page, org);
   await see('Cedar Choice');
@@ -89,10 +90,31 @@ test('attributes are added, changed, and removed, outlast a reload, and are save
   await page.reload();
   await press('Save');
   await see(/^Saved/);
-  expect(await readAttributes()).toEqual({ group: '<b>west</b>', costCenter: '4712' });
+  expect((await readPlan()).attributes).toEqual({ group: '<b>west</b>', costCenter: '4712' });
   await press('Undo');
   await see(/^Undone/);
-  expect(await readAttributes()).toEqual({ group: 'north', review: 'open' });
+  expect((await readPlan()).attributes).toEqual({ group: 'north', review: 'open' });
+});
+
+test('custom fields are added, changed, and removed with their types', async () => {
+  await press('Custom fields');
+  await cell('starRating').fill('4,0');
+  await see('Enter a number');
+  await cell('starRating').fill('4');
+  await press('Remove isFeatured');
+  await press('Add a custom field');
+  await cell('Name').fill('channels');
+  await page.getByRole('combobox', { name: 'Type' }).selectOption('List');
+  await cell('Value').fill('["web", 3]');
+  await press('Add');
+  await expectGoodView(page);
+  await press('Save');
+  await see(/^Saved/);
+  expect((await readPlan()).custom).toEqual({ starRating: 4, owner: custom.owner, channels: ['web', 3] });
+  await see('Custom field starRating');
+  await press('Undo');
+  await see(/^Undone/);
+  expect((await readPlan()).custom).toEqual(custom);
 });
 
 test('Query has examples with paths after the eight, which find the sample plan without advice', async () => {

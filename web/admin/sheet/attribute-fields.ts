@@ -1,4 +1,4 @@
-/** The rows of "Attributes": a company's own fields. The limits are those of `Attributes` in the contract. */
+/** The rows of "Attributes": texts that are published with a plan. The limits are those of `Attributes` in the contract. */
 import type { Plan } from '../../../src/plan/types.ts';
 import { isVariant } from './columns.ts';
 import { listDetailFields, toEntryField } from './detail-fields.ts';
@@ -9,8 +9,14 @@ const maxAttributes = 100;
 const maxValueLength = 1_000;
 const validName = /^[A-Za-z][\w-]{0,63}$/;
 
-/** An empty text removes a stored attribute. A new one needs a value, or its row would vanish while it is retyped. */
-function parseValue(text: string, _shown?: unknown, stored?: unknown): Reading<string> {
+/** Returns why an attribute or a custom field cannot have this name; undefined if it can. */
+export function checkName(name: string): string | undefined {
+  if (validName.test(name)) return undefined;
+  return 'A name begins with a letter, and has up to 64 letters, digits, underscores, and hyphens.';
+}
+
+/** An empty text removes a stored field. A new one needs a value, or its row would vanish while it is retyped. */
+export function parseText(text: string, _shown?: unknown, stored?: unknown): Reading<string> {
   if (text === '') return stored === undefined ? { error: 'Enter a value.' } : { value: undefined };
   if ([...text].length > maxValueLength) return { error: 'A value can have up to 1,000 characters.' };
   // A cell's text box drops line breaks.
@@ -19,7 +25,7 @@ function parseValue(text: string, _shown?: unknown, stored?: unknown): Reading<s
 }
 
 export const toAttributeField = (name: string): Field => ({
-  ...toEntryField('attributes', name, name, parseValue),
+  ...toEntryField('attributes', name, name, parseText),
   attribute: name,
 });
 
@@ -47,16 +53,14 @@ export function addAttribute(
   name: string,
   text: string,
 ): Draft | string {
-  if (!validName.test(name))
-    return 'A name begins with a letter, and has up to 64 letters, digits, underscores, and hyphens.';
-  const exclusion = explainExclusion(name, plans);
-  if (exclusion !== undefined) return exclusion;
+  const nameError = checkName(name) ?? explainExclusion(name, plans);
+  if (nameError !== undefined) return nameError;
   const namesByVariant = plans.map((plan) => listNames(applyEdits(plan, draft.edits)));
   if (namesByVariant.flat().includes(name))
     return 'The plan already has this attribute. Change its row instead.';
   if (namesByVariant.some(({ length }) => length >= maxAttributes))
     return `A plan can have up to ${maxAttributes} attributes.`;
-  const reading = parseValue(text);
+  const reading = parseText(text);
   if ('error' in reading) return reading.error;
   const objectIds = plans.map(({ objectId }) => objectId);
   return setCell(draft, plans, { field: toAttributeField(name), objectIds }, reading.value);

@@ -13,7 +13,7 @@ export function AttributeTable({ editor }: { readonly editor: Editor }) {
       )}
       <div class="row foot">
         {!editor.isReadOnly && <AddAttribute editor={editor} />}
-        <small class="push">Attributes are your own fields. Publishing a plan makes them public, too.</small>
+        <small class="push">Publishing a plan makes its attributes public, too.</small>
       </div>
     </>
   );

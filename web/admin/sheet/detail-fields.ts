@@ -18,9 +18,9 @@ const own = (member: keyof Plan, name: string, parse: Parse, show: Field['show']
   parse,
 });
 
-/** Returns the field for one of a plan's documents or attributes. */
+/** Returns the field for one of a plan's documents, attributes, or custom fields. */
 export function toEntryField(
-  member: 'documents' | 'attributes',
+  member: 'documents' | 'attributes' | 'custom',
   key: string,
   name: string,
   parse: Parse,

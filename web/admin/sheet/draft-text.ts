@@ -1,6 +1,8 @@
 /** A draft as a text. Its fields have functions, so only their keys and origins are written. */
+
 import { toAttributeField } from './attribute-fields.ts';
 import { amountFields, toBenefitField, toLinkedFields } from './cost-fields.ts';
+import { toCustomField } from './custom-fields.ts';
 import { listDetailFields, toDocumentField } from './detail-fields.ts';
 import type { Draft } from './edits.ts';
 import type { Field } from './field.ts';
@@ -27,16 +29,17 @@ function listFieldsOf(origin: Field['origin']): readonly Field[] {
 export const writeDraft = (draft: Draft): string =>
   JSON.stringify(draft, (name, value) =>
     name === 'field' || name === 'slot'
-      ? value && { key: value.key, origin: value.origin, attribute: value.attribute }
+      ? value && { key: value.key, origin: value.origin, attribute: value.attribute, custom: value.custom }
       : value,
   );
 
 /** Returns undefined for a text that this version of the page cannot read. */
 export function readDraft(text: string): Draft | undefined {
-  const revive = (name: string, value: Pick<Field, 'key' | 'origin' | 'attribute'> | null) => {
+  const revive = (name: string, value: Pick<Field, 'key' | 'origin' | 'attribute' | 'custom'> | null) => {
     // In a list, JSON has null for undefined.
     if (value === null || (name !== 'field' && name !== 'slot')) return value ?? undefined;
     if (value.attribute !== undefined) return toAttributeField(value.attribute);
+    if (value.custom !== undefined) return toCustomField(value.custom);
     const found = (name === 'slot' ? rateSlots : listFieldsOf(value.origin)).find(
       ({ key }) => key === value.key,
     );

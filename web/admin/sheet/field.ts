@@ -32,10 +32,12 @@ export interface Field<Value = unknown> {
   /** Values that come and go with this one: the amounts of a linked service. */
   readonly parts?: readonly Field[];
   readonly slots?: readonly Slot<Value>[];
-  /** Absent if every plan has this row, and for an attribute. */
+  /** Absent if every plan has this row, and for an attribute or a custom field. */
   readonly origin?: Origin;
-  /** The name of the attribute, if this is one of a company's own fields. */
+  /** The name of the attribute, if this is one. */
   readonly attribute?: string;
+  /** The name of the custom field, if this is one. */
+  readonly custom?: string;
   read(plan: Plan): Value | undefined;
   write(plan: Plan, value: Value | undefined): Plan;
   /** Returns a text that `parse` reads. */

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { ObjectTree } from '../query/tree.tsx';
 import { AttributeTable } from './attribute-table.tsx';
 import { CostTable } from './cost-table.tsx';
+import { CustomTable } from './custom-table.tsx';
 import { DetailTable } from './detail-table.tsx';
 import type { Editor } from './editor.ts';
 import type { Field } from './field.ts';
@@ -28,11 +29,12 @@ const tabs = {
   Rates: RateTables,
   'Name and documents': DetailTable,
   Attributes: AttributeTable,
+  'Custom fields': CustomTable,
 };
 
 export type AnyTab = keyof typeof tabs;
 /** The tabs of the contract's own fields. */
-export type Tab = Exclude<AnyTab, 'Attributes'>;
+export type Tab = Exclude<AnyTab, 'Attributes' | 'Custom fields'>;
 
 export function findTab({ key }: Field): Tab {
   if (key.startsWith('/premiums/')) return 'Rates';
@@ -41,12 +43,19 @@ export function findTab({ key }: Field): Tab {
     : 'Name and documents';
 }
 
+export function findAnyTab(field: Field): AnyTab {
+  if (field.custom !== undefined) return 'Custom fields';
+  return field.attribute === undefined ? findTab(field) : 'Attributes';
+}
+
 export function Tabs(props: {
   readonly editor: Editor;
   readonly tab: AnyTab;
   readonly onTab: (tab: Tab) => void;
   /** Without it, attributes have no tab. */
   readonly onAttributes?: () => void;
+  /** Without it, custom fields have no tab. */
+  readonly onCustom?: () => void;
   /** Undefined if the plan has no year. */
   readonly onLastYear: ((isShown: boolean) => void) | undefined;
   readonly note: string | undefined;
@@ -55,8 +64,12 @@ export function Tabs(props: {
 }) {
   const { editor, tab, onLastYear, json } = props;
   const Table = tabs[tab];
+  const findOpener = (name: AnyTab) => {
+    if (name === 'Attributes') return props.onAttributes;
+    return name === 'Custom fields' ? props.onCustom : () => props.onTab(name);
+  };
   // `Object.keys` forgets the type of the keys.
-  const names = (Object.keys(tabs) as AnyTab[]).filter((name) => name !== 'Attributes' || props.onAttributes);
+  const names = (Object.keys(tabs) as AnyTab[]).filter(findOpener);
   return (
     <section class="card" aria-label="The plan">
       <div class="row tabs">
@@ -67,7 +80,7 @@ export function Tabs(props: {
             class="link"
             aria-pressed={name === tab && !json?.content}
             disabled={editor.draft.json !== undefined}
-            onClick={() => (name === 'Attributes' ? props.onAttributes?.() : props.onTab(name))}
+            onClick={findOpener(name)}
           >
             {name}
           </button>

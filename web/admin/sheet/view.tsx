@@ -22,7 +22,7 @@ import { SaveBar } from './save-bar.tsx';
 import type { Written } from './saves.ts';
 import styles from './sheet.css' with { type: 'text' };
 import { readLastYear, readVariants } from './store.ts';
-import { type AnyTab, findTab, Tabs } from './tabs.tsx';
+import { type AnyTab, findAnyTab, Tabs } from './tabs.tsx';
 import { useDraft } from './use-draft.ts';
 import { useWrites, WriteReport } from './use-writes.tsx';
 import type { Stored } from './writes.ts';
@@ -141,7 +141,7 @@ function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly o
     shownCell: place.cell,
     show: (cell, takesFocus = true) =>
       setPlace({
-        tab: cell.field.attribute === undefined ? findTab(cell.field) : 'Attributes',
+        tab: findAnyTab(cell.field),
         cell,
         takesFocus,
       }),
@@ -172,6 +172,7 @@ function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly o
               tab={place.tab}
               onTab={(tab) => setPlace({ tab })}
               onAttributes={() => setPlace({ tab: 'Attributes' })}
+              onCustom={() => setPlace({ tab: 'Custom fields' })}
               json={{
                 content: (place.showsJson || draft.json) && (
                   <JsonTab objectId={objectId} editor={editor} writes={writes} />
