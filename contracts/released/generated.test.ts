@@ -2,8 +2,9 @@ import { expect, test } from 'bun:test';
 import { readdirSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { runCommand } from '../../local/run-command.ts';
-import { makeFolder } from '../../test/support/at-end.ts';
-import { api, instance, token } from '../../test/support/planbase.ts';
+import { atEnd, makeFolder } from '../../test/support/at-end.ts';
+import { everyKind } from '../../test/support/custom.ts';
+import { api, call, instance, token } from '../../test/support/planbase.ts';
 import { planNumber, unique } from '../../test/support/plans.ts';
 
 const tools = process.env['OPENAPI_GENERATOR'];
@@ -19,12 +20,13 @@ const libraries = jars.filter((jar) => jar !== generator).join(delimiter);
 const program = resolve('contracts/released/UseClient.java');
 const javac = ['java', '-m', 'jdk.compiler/com.sun.tools.javac.Main', '-nowarn', '-cp', libraries];
 const tsc = ['node', resolve('node_modules/@typescript/native/bin/tsc'), '--noEmit', '--strict'];
+const goSettings = { GOPATH: join(tools, 'go'), GOFLAGS: '-modcacherw' };
 const ofTypescript = ['--ignoreConfig', '--types', 'bun', '--target', 'ESNext', '--module', 'Preserve'];
 
 /** By OpenAPI Generator's name of the language: options of the client, and a shell command that compiles it. */
 const clients = {
   java: [
-    'useSingleRequestParameter=true',
+    'useSingleRequestParameter=true,containerDefaultToNull=true',
     [...javac, '-d', 'classes', program, '$(find src/main -name "*.java")'],
   ],
   go: ['enumClassPrefix=true', ['cp', resolve('workshop/tools/openapi-generator/go.*'), '. && go build .']],
@@ -35,8 +37,7 @@ test.each(Object.entries(clients))('a client in %s compiles', async (language, [
   const folder = join(top, language);
   const generate = `java -jar ${generator} generate -i openapi.yaml -g ${language} -o ${folder}`;
   await runCommand([...generate.split(' '), `--additional-properties=${options}`], {});
-  const env = { GOPATH: join(tools, 'go'), GOFLAGS: '-modcacherw' };
-  await runCommand(['sh', '-c', compile.join(' ')], { cwd: folder, env });
+  await runCommand(['sh', '-c', compile.join(' ')], { cwd: folder, env: goSettings });
 });
 
 test('the client in Java calls every operation', async () => {
@@ -47,4 +48,20 @@ test('the client in Java calls every operation', async () => {
   };
   const command = ['java', '-cp', `${libraries}${delimiter}${join(top, 'java/classes')}`, 'UseClient'];
   expect(await runCommand(command, { env })).toBe('every operation works\n');
+});
+
+test.each([
+  ['java', ['java', '-cp', `${libraries}${delimiter}classes`, resolve('contracts/released/UseCustom.java')]],
+  ['go', ['go', 'run', resolve('contracts/released/use_custom.go')]],
+])('the client in %s reads and writes every kind of custom value', async (language, command) => {
+  const plan = { ...planNumber(unique()), custom: everyKind };
+  Object.assign(plan.linkedPlanServices[0], { custom: everyKind });
+  const path = `/v1/plans/${plan.objectId}`;
+  await call('POST', '/v1/plans', { body: plan });
+  atEnd(() => call('DELETE', path, { headers: { 'if-match': '*' } }));
+  const env = { ...goSettings, API_URL: api, TOKEN: await token(), PLAN_ID: plan.objectId };
+  await runCommand(command, { cwd: join(top, language), env });
+  const { custom, linkedPlanServices } = await (await call('GET', path)).json();
+  expect(custom).toEqual({ ...everyKind, added: ['text', 3, 0.1, true] });
+  expect(linkedPlanServices.map((service) => service.custom)).toEqual([everyKind, undefined]);
 });

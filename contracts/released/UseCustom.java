@@ -1,0 +1,18 @@
+import java.util.List;
+import org.openapitools.client.ApiClient;
+import org.openapitools.client.api.PlansApi;
+import org.openapitools.client.model.Plan;
+
+/** Reads a plan with the generated client, adds a custom field, and writes the plan back. */
+class UseCustom {
+  public static void main(String[] arguments) throws Exception {
+    ApiClient client = new ApiClient();
+    client.setBasePath(System.getenv("API_URL"));
+    client.setAccessToken(System.getenv("TOKEN"));
+    PlansApi plans = new PlansApi(client);
+    String id = System.getenv("PLAN_ID");
+    Plan plan = plans.getPlan(id).execute();
+    plan.putCustomItem("added", List.of("text", 3, 0.1, true));
+    plans.replacePlan(id, plan).ifMatch("*").execute();
+  }
+}
