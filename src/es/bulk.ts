@@ -1,3 +1,4 @@
+import { withoutValues } from './without-values.ts';
 import { errors } from '@elastic/elasticsearch';
 import type { BulkItems, BulkMeter } from '../metrics/bulk.ts';
 import { describeDenial, securityError } from './access-errors.ts';
@@ -171,7 +172,7 @@ function toResult(
   if (type === missingIndex) return unfinished(new IndexNotFoundError(index));
   const denial = type === securityError ? describeDenial(item.status, item.error?.reason) : undefined;
   if (denial !== undefined) return unfinished(new BulkUnfinishedError(denial));
-  const reason = `${item.error?.type}: ${item.error?.reason}`.slice(0, maxReasonLength);
+  const reason = withoutValues(`${item.error?.type}: ${item.error?.reason}`).slice(0, maxReasonLength);
   if (overloadErrors.has(type)) return unfinished(new BulkOverloadError(reason));
   if (item.status >= 500 || !contentErrors.has(type)) return unfinished(new BulkUnfinishedError(reason));
   return { result: 'rejected', reason };

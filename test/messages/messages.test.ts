@@ -94,6 +94,7 @@ test('a rejected plan becomes a dead letter and blocks no others of its message'
   expect(letter?.reason).toMatch(
     /^(mapper|document)_parsing_exception: .*failed to parse field \[creationDate\]/,
   );
+  expect(letter?.reason).not.toContain(bad.creationDate);
   const path = `/v1/plans/${bad.objectId}`;
   expect((await request('DELETE', path, undefined, { 'if-match': '*' })).status).toBe(204);
   expect((await request('DELETE', `/v1/dead-letters/${letter?.deadLetterId}`)).status).toBe(204);
