@@ -34,7 +34,7 @@ export const nameChild = (child: CustomChild): string =>
   'linkedService' in child ? child.linkedService.name : child.name;
 
 const listCustoms = (plan: Plan): Custom[] =>
-  [plan, ...listCustomChildren(plan)].flatMap(({ custom }) => custom ?? []);
+  [plan, ...listCustomChildren(plan)].flatMap(({ custom }) => (custom === undefined ? [] : [custom]));
 
 /** An empty `custom` does not count: generated Java clients send one with every object. */
 export const hasCustom = (plan: Plan): boolean =>

@@ -35,6 +35,10 @@ const chooseReachable = (released: Declarations) => (module: string, name: strin
   return !isReplaced && new RegExp(`^export (\\*|.*\\b${name}\\b.*) from `, 'm').test(inFront);
 };
 
+/** Released types are read with today's contract, so this one would seem to have had a benefit's later properties. */
+const withoutLaterTerms = (declarations: string) =>
+  declarations.replace('type BenefitTerms = Sparse<Omit<Benefit, ', "$&'custom' | ");
+
 const today = emitDeclarations(root);
 
 // If this fails, see compat/README.md.
@@ -42,7 +46,7 @@ test.each(listSince('285f9293').map(({ commit }) => commit))(
   'the functions, classes, and types of %s keep their signatures',
   (commit) => {
     const packed = readFileSync(join(root, `contracts/released/${commit}.declarations.json.gz`));
-    const released = JSON.parse(Buffer.from(Bun.gunzipSync(packed)).toString());
+    const released = JSON.parse(withoutLaterTerms(Buffer.from(Bun.gunzipSync(packed)).toString()));
     const isPromised = promisesEveryName.includes(commit)
       ? chooseReachable(released)
       : choosePublic(released);

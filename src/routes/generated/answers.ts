@@ -224,7 +224,7 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
     200: {
       mediaType: 'application/json',
       headers: [
-        { name: 'cache-control', required: true, check: checks.checkListPlans200CacheControl },
+        { name: 'cache-control', required: true, check: checks.checkCreateQuote200CacheControl },
       ],
       content: { 'application/json': checks.checkQuote },
     },
@@ -303,7 +303,7 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
     200: {
       mediaType: 'application/json',
       headers: [
-        { name: 'cache-control', required: true, check: checks.checkListPlans200CacheControl },
+        { name: 'cache-control', required: true, check: checks.checkCreateQuote200CacheControl },
       ],
       content: { 'application/json': checks.checkGroupQuote },
     },
@@ -2580,7 +2580,7 @@ export const answers: Readonly<Record<OperationId, Answers>> = {
     200: {
       mediaType: undefined,
       headers: [
-        { name: 'cache-control', required: true, check: checks.checkListPlans200CacheControl },
+        { name: 'cache-control', required: true, check: checks.checkCreateQuote200CacheControl },
         { name: 'link', required: false, check: checks.checkNextLink },
         { name: 'change-token', required: false, check: checks.checkPosition },
       ],

@@ -20,6 +20,7 @@ export declare const checkChangesLimit: Check;
 export declare const checkConsumers: Check;
 export declare const checkCounty: Check;
 export declare const checkCreatePlanQueryIsDryRun: Check;
+export declare const checkCreateQuote200CacheControl: Check;
 export declare const checkDay: Check;
 export declare const checkDeadLetter: Check;
 export declare const checkDeadLetterId: Check;

@@ -429,8 +429,8 @@ function validate2207(data, { instancePath = "", parentData, parentDataProperty,
   validate2207.errors = vErrors;
   return errors === 0;
 }
-var checkAmount = validate2254;
-function validate2254(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkAmount = validate2255;
+function validate2255(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -440,7 +440,7 @@ function validate2254(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate2254.errors = vErrors;
+  validate2255.errors = vErrors;
   return errors === 0;
 }
 var checkCacheControl = validate2208;
@@ -471,9 +471,9 @@ function validate2209(data, { instancePath = "", parentData, parentDataProperty,
   validate2209.errors = vErrors;
   return errors === 0;
 }
-var checkChangeSetId = validate2255;
+var checkChangeSetId = validate2256;
 var pattern3 = new RegExp("^[A-Za-z0-9._:~-]{1,128}$", "u");
-function validate2255(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2256(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -483,10 +483,10 @@ function validate2255(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2255.errors = vErrors;
+  validate2256.errors = vErrors;
   return errors === 0;
 }
-var checkChangeSets = validate2256;
+var checkChangeSets = validate2257;
 var func3 = Object.prototype.hasOwnProperty;
 var schema757 = { "type": "object", "additionalProperties": false, "required": ["changeSet", "_org", "actors", "firstAt", "lastAt", "created", "changed", "deleted"], "properties": { "changeSet": { "$ref": "#/$defs/ChangeSetId" }, "_org": { "$ref": "#/$defs/RevisionOrg" }, "reason": { "type": "string" }, "actors": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/Actor" } } }, "actorNames": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "type": "string" } } }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "created": { "type": "integer", "minimum": 0 }, "changed": { "type": "integer", "minimum": 0 }, "deleted": { "type": "integer", "minimum": 0 } } };
 var formats4 = require_formats().fullFormats["date-time"];
@@ -688,7 +688,7 @@ function validate378(data, { instancePath = "", parentData, parentDataProperty, 
   validate378.errors = vErrors;
   return errors === 0;
 }
-function validate2257(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2258(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -765,20 +765,20 @@ function validate2257(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2258.errors = vErrors;
+  return errors === 0;
+}
+function validate2257(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2258(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2258.errors : append(vErrors, validate2258.errors);
+    errors = vErrors.length;
+  }
   validate2257.errors = vErrors;
   return errors === 0;
 }
-function validate2256(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2257(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2257.errors : append(vErrors, validate2257.errors);
-    errors = vErrors.length;
-  }
-  validate2256.errors = vErrors;
-  return errors === 0;
-}
-var checkChanges = validate2260;
+var checkChanges = validate2261;
 var schema870 = { "type": "object", "additionalProperties": false, "required": ["position", "revision", "operation", "objectId", "at", "plan"], "properties": { "position": { "$ref": "#/$defs/Position" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "type": "string", "enum": ["create", "replace", "patch", "delete", "touch"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "actor": { "type": "string" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "at": { "type": "string", "format": "date-time" }, "etag": { "$ref": "#/$defs/EntityTag" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
 var func0 = require_ucs2length().default;
 var func88 = chooseBranch;
@@ -3176,7 +3176,7 @@ function validate450(data, { instancePath = "", parentData, parentDataProperty, 
   validate450.errors = vErrors;
   return errors === 0;
 }
-function validate2261(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2262(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3235,17 +3235,17 @@ function validate2261(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2261.errors = vErrors;
+  validate2262.errors = vErrors;
   return errors === 0;
 }
-function validate2260(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2261(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (!validate2261(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2261.errors : append(vErrors, validate2261.errors);
+  if (!validate2262(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2262.errors : append(vErrors, validate2262.errors);
     errors = vErrors.length;
   }
-  validate2260.errors = vErrors;
+  validate2261.errors = vErrors;
   return errors === 0;
 }
 var checkChangesLimit = validate2210;
@@ -3266,8 +3266,8 @@ function validate2210(data, { instancePath = "", parentData, parentDataProperty,
   validate2210.errors = vErrors;
   return errors === 0;
 }
-var checkConsumers = validate2264;
-function validate2264(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkConsumers = validate2265;
+function validate2265(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3300,11 +3300,11 @@ function validate2264(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2264.errors = vErrors;
+  validate2265.errors = vErrors;
   return errors === 0;
 }
-var checkCounty = validate2265;
-function validate2265(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCounty = validate2266;
+function validate2266(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -3320,7 +3320,7 @@ function validate2265(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2265.errors = vErrors;
+  validate2266.errors = vErrors;
   return errors === 0;
 }
 var checkCreatePlanQueryIsDryRun = validate2211;
@@ -3333,8 +3333,21 @@ function validate2211(data, { instancePath = "", parentData, parentDataProperty,
   validate2211.errors = vErrors;
   return errors === 0;
 }
-var checkDay = validate2266;
-function validate2266(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkCreateQuote200CacheControl = validate2212;
+function validate2212(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (typeof data !== "string") {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
+  }
+  if (data !== "no-store") {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "no-store" }, message: "must be equal to constant" });
+  }
+  validate2212.errors = vErrors;
+  return errors === 0;
+}
+var checkDay = validate2267;
+function validate2267(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -3344,15 +3357,15 @@ function validate2266(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2266.errors = vErrors;
+  validate2267.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetter = validate2267;
+var checkDeadLetter = validate2268;
 var schema851 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state", "message"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "message": { "$ref": "#/$defs/DeadMessage" } } };
 var schema835 = { "type": "string", "enum": ["search", "history"] };
 var schema856 = { "type": "object", "additionalProperties": false, "required": ["headers", "encoding", "content"], "properties": { "messageId": { "type": "string" }, "contentType": { "type": "string" }, "headers": { "type": "object", "additionalProperties": true }, "encoding": { "type": "string", "enum": ["utf-8", "base64"] }, "content": { "type": "string" } } };
 var pattern122 = new RegExp("^[0-9a-f]{32}$", "u");
-function validate2268(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2269(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3546,21 +3559,21 @@ function validate2268(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2269.errors = vErrors;
+  return errors === 0;
+}
+function validate2268(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2269(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2269.errors : append(vErrors, validate2269.errors);
+    errors = vErrors.length;
+  }
   validate2268.errors = vErrors;
   return errors === 0;
 }
-function validate2267(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2268(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2268.errors : append(vErrors, validate2268.errors);
-    errors = vErrors.length;
-  }
-  validate2267.errors = vErrors;
-  return errors === 0;
-}
-var checkDeadLetterId = validate2270;
-function validate2270(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterId = validate2271;
+function validate2271(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -3570,10 +3583,10 @@ function validate2270(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2270.errors = vErrors;
+  validate2271.errors = vErrors;
   return errors === 0;
 }
-var checkDeadLetterPage = validate2271;
+var checkDeadLetterPage = validate2272;
 var schema838 = { "type": "object", "additionalProperties": false, "required": ["deadLetterId", "queue", "reason", "attempts", "firstAt", "lastAt", "storedAt", "state"], "properties": { "deadLetterId": { "$ref": "#/$defs/DeadLetterId" }, "queue": { "$ref": "#/$defs/WorkQueue" }, "reason": { "type": "string" }, "attempts": { "type": "integer", "minimum": 1 }, "firstAt": { "type": "string", "format": "date-time" }, "lastAt": { "type": "string", "format": "date-time" }, "storedAt": { "type": "string", "format": "date-time" }, "state": { "type": "string", "enum": ["kept", "redriving"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" } } };
 function validate429(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -3718,7 +3731,7 @@ function validate429(data, { instancePath = "", parentData, parentDataProperty, 
   validate429.errors = vErrors;
   return errors === 0;
 }
-function validate2272(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2273(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3782,21 +3795,21 @@ function validate2272(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2273.errors = vErrors;
+  return errors === 0;
+}
+function validate2272(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2273(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2273.errors : append(vErrors, validate2273.errors);
+    errors = vErrors.length;
+  }
   validate2272.errors = vErrors;
   return errors === 0;
 }
-function validate2271(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2272(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2272.errors : append(vErrors, validate2272.errors);
-    errors = vErrors.length;
-  }
-  validate2271.errors = vErrors;
-  return errors === 0;
-}
-var checkDeadLetterSummary = validate2275;
-function validate2276(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkDeadLetterSummary = validate2276;
+function validate2277(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -3936,20 +3949,20 @@ function validate2276(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2277.errors = vErrors;
+  return errors === 0;
+}
+function validate2276(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2277(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2277.errors : append(vErrors, validate2277.errors);
+    errors = vErrors.length;
+  }
   validate2276.errors = vErrors;
   return errors === 0;
 }
-function validate2275(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2276(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2276.errors : append(vErrors, validate2276.errors);
-    errors = vErrors.length;
-  }
-  validate2275.errors = vErrors;
-  return errors === 0;
-}
-var checkDifference = validate2278;
+var checkDifference = validate2279;
 function validate391(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -4001,7 +4014,7 @@ function validate391(data, { instancePath = "", parentData, parentDataProperty, 
   validate391.errors = vErrors;
   return errors === 0;
 }
-function validate2279(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2280(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4100,23 +4113,23 @@ function validate2279(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2280.errors = vErrors;
+  return errors === 0;
+}
+function validate2279(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2280(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2280.errors : append(vErrors, validate2280.errors);
+    errors = vErrors.length;
+  }
   validate2279.errors = vErrors;
   return errors === 0;
 }
-function validate2278(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2279(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2279.errors : append(vErrors, validate2279.errors);
-    errors = vErrors.length;
-  }
-  validate2278.errors = vErrors;
-  return errors === 0;
-}
-var checkDrugLists = validate2283;
+var checkDrugLists = validate2284;
 var pattern137 = new RegExp("^[0-9]{5}[A-Z]{2}[0-9]{7}$", "u");
 var formats24 = require_formats().fullFormats.int32;
-function validate2284(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2285(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4510,22 +4523,22 @@ function validate2284(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2285.errors = vErrors;
+  return errors === 0;
+}
+function validate2284(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2285(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2285.errors : append(vErrors, validate2285.errors);
+    errors = vErrors.length;
+  }
   validate2284.errors = vErrors;
   return errors === 0;
 }
-function validate2283(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2284(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2284.errors : append(vErrors, validate2284.errors);
-    errors = vErrors.length;
-  }
-  validate2283.errors = vErrors;
-  return errors === 0;
-}
-var checkDrugNames = validate2286;
+var checkDrugNames = validate2287;
 var pattern141 = new RegExp("^[1-9][0-9]*$", "u");
-function validate2287(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2288(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4774,20 +4787,20 @@ function validate2287(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2288.errors = vErrors;
+  return errors === 0;
+}
+function validate2287(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2288(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2288.errors : append(vErrors, validate2288.errors);
+    errors = vErrors.length;
+  }
   validate2287.errors = vErrors;
   return errors === 0;
 }
-function validate2286(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2287(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2287.errors : append(vErrors, validate2287.errors);
-    errors = vErrors.length;
-  }
-  validate2286.errors = vErrors;
-  return errors === 0;
-}
-var checkElasticFailure = validate2289;
+var checkElasticFailure = validate2290;
 function validate2141(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -4848,7 +4861,7 @@ function validate2141(data, { instancePath = "", parentData, parentDataProperty,
   validate2141.errors = vErrors;
   return errors === 0;
 }
-function validate2290(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2291(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -4886,22 +4899,22 @@ function validate2290(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2291.errors = vErrors;
+  return errors === 0;
+}
+function validate2290(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2291(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2291.errors : append(vErrors, validate2291.errors);
+    errors = vErrors.length;
+  }
   validate2290.errors = vErrors;
   return errors === 0;
 }
-function validate2289(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2290(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2290.errors : append(vErrors, validate2290.errors);
-    errors = vErrors.length;
-  }
-  validate2289.errors = vErrors;
-  return errors === 0;
-}
-var checkElasticFlag = validate2293;
+var checkElasticFlag = validate2294;
 var pattern364 = new RegExp("^(true|false)?$", "u");
-function validate2293(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2294(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4911,21 +4924,21 @@ function validate2293(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2293.errors = vErrors;
+  validate2294.errors = vErrors;
   return errors === 0;
 }
-var checkElasticInfo = validate2294;
-function validate2294(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkElasticInfo = validate2295;
+function validate2295(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {} else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2294.errors = vErrors;
+  validate2295.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTag = validate2295;
-function validate2295(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkEntityTag = validate2296;
+function validate2296(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4935,12 +4948,12 @@ function validate2295(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2295.errors = vErrors;
+  validate2296.errors = vErrors;
   return errors === 0;
 }
-var checkEntityTags = validate2296;
+var checkEntityTags = validate2297;
 var pattern6 = new RegExp('^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$', "u");
-function validate2296(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2297(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -4953,11 +4966,11 @@ function validate2296(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2296.errors = vErrors;
+  validate2297.errors = vErrors;
   return errors === 0;
 }
-var checkExportPlansQueryState = validate2212;
-function validate2212(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkExportPlansQueryState = validate2213;
+function validate2213(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -5008,11 +5021,11 @@ function validate2212(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2212.errors = vErrors;
+  validate2213.errors = vErrors;
   return errors === 0;
 }
-var checkFindPlacesQueryLimit = validate2213;
-function validate2213(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkFindPlacesQueryLimit = validate2214;
+function validate2214(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -5026,10 +5039,10 @@ function validate2213(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2213.errors = vErrors;
+  validate2214.errors = vErrors;
   return errors === 0;
 }
-var checkFindings = validate2297;
+var checkFindings = validate2298;
 var schema784 = { "type": "object", "additionalProperties": false, "required": ["code", "severity", "objectIds", "text"], "properties": { "code": { "type": "string" }, "severity": { "type": "string", "enum": ["illegal", "unusual"] }, "objectIds": { "type": "array", "maxItems": 7, "if": { "minItems": 8 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "limit": { "type": "string" }, "service": { "type": "string" }, "ratingArea": { "type": "integer", "format": "int32" }, "text": { "type": "string" } } };
 function validate398(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -5152,7 +5165,7 @@ function validate398(data, { instancePath = "", parentData, parentDataProperty, 
   validate398.errors = vErrors;
   return errors === 0;
 }
-function validate2298(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2299(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -5274,21 +5287,21 @@ function validate2298(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2299.errors = vErrors;
+  return errors === 0;
+}
+function validate2298(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2299(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2299.errors : append(vErrors, validate2299.errors);
+    errors = vErrors.length;
+  }
   validate2298.errors = vErrors;
   return errors === 0;
 }
-function validate2297(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2298(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2298.errors : append(vErrors, validate2298.errors);
-    errors = vErrors.length;
-  }
-  validate2297.errors = vErrors;
-  return errors === 0;
-}
-var checkGetDrugNames200ContentEncoding = validate2214;
-function validate2214(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNames200ContentEncoding = validate2215;
+function validate2215(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -5297,11 +5310,11 @@ function validate2214(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "gzip") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "gzip" }, message: "must be equal to constant" });
   }
-  validate2214.errors = vErrors;
+  validate2215.errors = vErrors;
   return errors === 0;
 }
-var checkGetDrugNamesHeaderAcceptEncoding = validate2215;
-function validate2215(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNamesHeaderAcceptEncoding = validate2216;
+function validate2216(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5311,11 +5324,11 @@ function validate2215(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2215.errors = vErrors;
+  validate2216.errors = vErrors;
   return errors === 0;
 }
-var checkGetManifestQueryLimit = validate2216;
-function validate2216(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetManifestQueryLimit = validate2217;
+function validate2217(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -5329,11 +5342,11 @@ function validate2216(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2216.errors = vErrors;
+  validate2217.errors = vErrors;
   return errors === 0;
 }
-var checkGetMarketHeaderChangeToken = validate2217;
-function validate2217(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetMarketHeaderChangeToken = validate2218;
+function validate2218(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5343,11 +5356,11 @@ function validate2217(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2217.errors = vErrors;
+  validate2218.errors = vErrors;
   return errors === 0;
 }
-var checkGetMarketPathPlanYear = validate2218;
-function validate2218(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetMarketPathPlanYear = validate2219;
+function validate2219(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -5361,25 +5374,25 @@ function validate2218(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1900 }, message: "must be >= 1900" });
     }
   }
-  validate2218.errors = vErrors;
+  validate2219.errors = vErrors;
   return errors === 0;
 }
-var checkGetPlan200CacheControl = validate2219;
-var schema1594 = { "type": "string", "enum": ["private, no-cache", "no-store"] };
-function validate2219(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetPlan200CacheControl = validate2220;
+var schema1595 = { "type": "string", "enum": ["private, no-cache", "no-store"] };
+function validate2220(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "private, no-cache" || data === "no-store")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1594.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1595.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2219.errors = vErrors;
+  validate2220.errors = vErrors;
   return errors === 0;
 }
-var checkGetPlanQueryAsOf = validate2220;
-function validate2220(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetPlanQueryAsOf = validate2221;
+function validate2221(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5389,10 +5402,10 @@ function validate2220(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2220.errors = vErrors;
+  validate2221.errors = vErrors;
   return errors === 0;
 }
-var checkGroupQuote = validate2302;
+var checkGroupQuote = validate2303;
 var schema594 = { "type": "object", "additionalProperties": false, "required": ["kind", "planYear", "employees", "failedTotal", "assumptions", "disclaimer"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "employees": { "type": "array", "items": { "type": "object", "additionalProperties": false, "properties": { "error": { "$ref": "#/$defs/Note" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "lowestSilver": { "$ref": "#/$defs/Dollars" }, "plan": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" } } }, "allowance": { "$ref": "#/$defs/Dollars" }, "employeeCost": { "$ref": "#/$defs/Dollars" }, "affordableCost": { "$ref": "#/$defs/Dollars" }, "isAffordable": { "type": "boolean" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" } } } }, "failedTotal": { "type": "integer", "format": "int32" }, "affordableTotal": { "type": "integer", "format": "int32" }, "minimumAllowance": { "$ref": "#/$defs/Dollars" }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/GroupQuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant", "not-for-everyone"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
 var schema308 = { "type": "object", "additionalProperties": false, "required": ["landscape"], "properties": { "publisher": { "$ref": "#/$defs/Label" }, "date": { "$ref": "#/$defs/Day" }, "landscape": { "type": "string", "enum": ["agrees", "differs", "unchecked"] }, "isEdited": { "type": "boolean" } } };
 function validate173(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
@@ -5922,7 +5935,7 @@ function validate310(data, { instancePath = "", parentData, parentDataProperty, 
   validate310.errors = vErrors;
   return errors === 0;
 }
-function validate2303(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2304(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -6298,20 +6311,20 @@ function validate2303(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2304.errors = vErrors;
+  return errors === 0;
+}
+function validate2303(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2304(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2304.errors : append(vErrors, validate2304.errors);
+    errors = vErrors.length;
+  }
   validate2303.errors = vErrors;
   return errors === 0;
 }
-function validate2302(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2303(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2303.errors : append(vErrors, validate2303.errors);
-    errors = vErrors.length;
-  }
-  validate2302.errors = vErrors;
-  return errors === 0;
-}
-var checkGroupQuoteRequest = validate2309;
+var checkGroupQuoteRequest = validate2310;
 var schema579 = { "type": "object", "additionalProperties": false, "required": ["kind", "employees"], "properties": { "kind": { "type": "string", "enum": ["small-group", "ichra"] }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "org": { "$ref": "#/$defs/Org" }, "employees": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/GroupEmployee" } } }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "contribution": { "type": "object", "additionalProperties": false, "properties": { "employee": { "$ref": "#/$defs/Contribution" }, "dependents": { "$ref": "#/$defs/Contribution" } } }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 1000 }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "include": { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["shares"] } } }, "allowance": { "$ref": "#/$defs/MonthlyPrice" } } };
 var schema582 = { "type": "object", "additionalProperties": false, "properties": { "people": { "type": "array", "maxItems": 50, "if": { "minItems": 51 }, "else": { "items": { "type": "object", "additionalProperties": false, "properties": { "age": { "type": "number" }, "usesTobacco": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] } } } } }, "county": { "type": "string", "maxLength": 64 }, "zipCode": { "type": "string", "maxLength": 64 }, "income": { "type": "number" }, "allowance": { "type": "number" } } };
 function validate297(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
@@ -6632,7 +6645,7 @@ function validate206(data, { instancePath = "", parentData, parentDataProperty, 
   validate206.errors = vErrors;
   return errors === 0;
 }
-function validate2310(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2311(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -7064,32 +7077,32 @@ function validate2310(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2311.errors = vErrors;
+  return errors === 0;
+}
+function validate2310(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2311(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2311.errors : append(vErrors, validate2311.errors);
+    errors = vErrors.length;
+  }
   validate2310.errors = vErrors;
   return errors === 0;
 }
-function validate2309(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2310(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2310.errors : append(vErrors, validate2310.errors);
-    errors = vErrors.length;
-  }
-  validate2309.errors = vErrors;
-  return errors === 0;
-}
-var checkHasLinks = validate2221;
-function validate2221(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkHasLinks = validate2222;
+function validate2222(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
   }
-  validate2221.errors = vErrors;
+  validate2222.errors = vErrors;
   return errors === 0;
 }
-var checkHeaderText = validate2315;
+var checkHeaderText = validate2316;
 var pattern2 = new RegExp("^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$", "u");
-function validate2315(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2316(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7102,11 +7115,11 @@ function validate2315(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2315.errors = vErrors;
+  validate2316.errors = vErrors;
   return errors === 0;
 }
-var checkHealth = validate2316;
-function validate2316(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkHealth = validate2317;
+function validate2317(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -7130,11 +7143,11 @@ function validate2316(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2316.errors = vErrors;
+  validate2317.errors = vErrors;
   return errors === 0;
 }
-var checkHistoryActor = validate2222;
-function validate2222(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkHistoryActor = validate2223;
+function validate2223(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7147,11 +7160,11 @@ function validate2222(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2222.errors = vErrors;
+  validate2223.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyKey = validate2223;
-function validate2223(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyKey = validate2224;
+function validate2224(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -7164,11 +7177,11 @@ function validate2223(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2223.errors = vErrors;
+  validate2224.errors = vErrors;
   return errors === 0;
 }
-var checkIdempotencyReplayed = validate2224;
-function validate2224(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIdempotencyReplayed = validate2225;
+function validate2225(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "boolean") {
@@ -7177,26 +7190,26 @@ function validate2224(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== true) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: true }, message: "must be equal to constant" });
   }
-  validate2224.errors = vErrors;
+  validate2225.errors = vErrors;
   return errors === 0;
 }
-var checkImportPlansQueryExisting = validate2225;
-var schema1600 = { "type": "string", "enum": ["keep", "replace"] };
-function validate2225(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkImportPlansQueryExisting = validate2226;
+var schema1601 = { "type": "string", "enum": ["keep", "replace"] };
+function validate2226(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "keep" || data === "replace")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1600.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1601.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2225.errors = vErrors;
+  validate2226.errors = vErrors;
   return errors === 0;
 }
-var checkIndexing = validate2317;
+var checkIndexing = validate2318;
 var schema294 = { "type": "object", "additionalProperties": false, "required": ["objectId", "committed", "searchable", "state"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "committed": { "type": "integer", "minimum": 1 }, "searchable": { "type": "integer", "minimum": 0 }, "state": { "type": "string", "enum": ["pending", "searchable", "failed"] }, "reason": { "type": "string" }, "timeline": { "$ref": "#/$defs/Timeline" }, "traceId": { "type": "string", "pattern": "^[0-9a-f]{32}$" } } };
-function validate2318(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2319(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -7344,37 +7357,37 @@ function validate2318(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2319.errors = vErrors;
+  return errors === 0;
+}
+function validate2318(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2319(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2319.errors : append(vErrors, validate2319.errors);
+    errors = vErrors.length;
+  }
   validate2318.errors = vErrors;
   return errors === 0;
 }
-function validate2317(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2318(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2318.errors : append(vErrors, validate2318.errors);
-    errors = vErrors.length;
-  }
-  validate2317.errors = vErrors;
-  return errors === 0;
-}
-var checkIndexingState = validate2226;
-var schema1601 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
-function validate2226(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkIndexingState = validate2227;
+var schema1602 = { "type": "string", "enum": ["pending", "searchable", "failed"] };
+function validate2227(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "pending" || data === "searchable" || data === "failed")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1601.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1602.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2226.errors = vErrors;
+  validate2227.errors = vErrors;
   return errors === 0;
 }
-var checkJsonPatch = validate2320;
+var checkJsonPatch = validate2321;
 var schema219 = { "type": "array", "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "anyOf": [{ "title": "add, replace or test", "type": "object", "required": ["op", "path", "value"], "properties": { "op": { "type": "string", "enum": ["add", "replace", "test"] }, "path": { "$ref": "#/$defs/JsonPointer" }, "value": {} } }, { "title": "remove", "type": "object", "required": ["op", "path"], "properties": { "op": { "type": "string", "const": "remove" }, "path": { "$ref": "#/$defs/JsonPointer" } } }, { "title": "move or copy", "type": "object", "required": ["op", "from", "path"], "properties": { "op": { "type": "string", "enum": ["move", "copy"] }, "from": { "$ref": "#/$defs/JsonPointer" }, "path": { "$ref": "#/$defs/JsonPointer" } } }] } } };
 var pattern94 = new RegExp("^(?:/(?:[^~/]|~[01])*)*$", "u");
-function validate2321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2322(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7571,21 +7584,21 @@ function validate2321(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
+  validate2322.errors = vErrors;
+  return errors === 0;
+}
+function validate2321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2322(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2322.errors : append(vErrors, validate2322.errors);
+    errors = vErrors.length;
+  }
   validate2321.errors = vErrors;
   return errors === 0;
 }
-function validate2320(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2321(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2321.errors : append(vErrors, validate2321.errors);
-    errors = vErrors.length;
-  }
-  validate2320.errors = vErrors;
-  return errors === 0;
-}
-var checkLimit = validate2227;
-function validate2227(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkLimit = validate2228;
+function validate2228(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -7599,24 +7612,25 @@ function validate2227(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2227.errors = vErrors;
+  validate2228.errors = vErrors;
   return errors === 0;
 }
-var checkListPlans200CacheControl = validate2228;
-function validate2228(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlans200CacheControl = validate2229;
+var schema1604 = { "type": "string", "enum": ["no-store"] };
+function validate2229(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  if (data !== "no-store") {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "no-store" }, message: "must be equal to constant" });
+  if (!(data === "no-store")) {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1604.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2228.errors = vErrors;
+  validate2229.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAge = validate2229;
-function validate2229(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryAge = validate2230;
+function validate2230(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7668,12 +7682,12 @@ function validate2229(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2229.errors = vErrors;
+  validate2230.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryAttribute = validate2230;
+var checkListPlansQueryAttribute = validate2231;
 var pattern403 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
-function validate2230(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2231(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7727,12 +7741,12 @@ function validate2230(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2230.errors = vErrors;
+  validate2231.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryFacets = validate2231;
-var schema1606 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
-function validate2231(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryFacets = validate2232;
+var schema1607 = { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["planYear", "state", "market", "metalLevel", "issuer", "planType"] } } };
+function validate2232(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7762,7 +7776,7 @@ function validate2231(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "planYear" || data0 === "state" || data0 === "market" || data0 === "metalLevel" || data0 === "issuer" || data0 === "planType")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1606.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1607.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -7779,12 +7793,12 @@ function validate2231(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2231.errors = vErrors;
+  validate2232.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryInclude = validate2232;
-var schema1607 = { "type": "array", "maxItems": 4, "if": { "minItems": 5 }, "else": { "items": { "type": "string", "enum": ["plan", "total", "meant", "reading"] } } };
-function validate2232(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryInclude = validate2233;
+var schema1608 = { "type": "array", "maxItems": 4, "if": { "minItems": 5 }, "else": { "items": { "type": "string", "enum": ["plan", "total", "meant", "reading"] } } };
+function validate2233(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7814,7 +7828,7 @@ function validate2232(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "plan" || data0 === "total" || data0 === "meant" || data0 === "reading")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1607.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1608.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -7831,11 +7845,11 @@ function validate2232(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2232.errors = vErrors;
+  validate2233.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMarket = validate2233;
-function validate2233(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMarket = validate2234;
+function validate2234(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7889,11 +7903,11 @@ function validate2233(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2233.errors = vErrors;
+  validate2234.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryMetalLevel = validate2234;
-function validate2234(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryMetalLevel = validate2235;
+function validate2235(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -7947,11 +7961,11 @@ function validate2234(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2234.errors = vErrors;
+  validate2235.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryObjectId = validate2235;
-function validate2235(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryObjectId = validate2236;
+function validate2236(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -8005,11 +8019,11 @@ function validate2235(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2235.errors = vErrors;
+  validate2236.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanType = validate2236;
-function validate2236(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanType = validate2237;
+function validate2237(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -8022,11 +8036,11 @@ function validate2236(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2236.errors = vErrors;
+  validate2237.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryPlanYear = validate2237;
-function validate2237(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryPlanYear = validate2238;
+function validate2238(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -8078,25 +8092,25 @@ function validate2237(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2237.errors = vErrors;
+  validate2238.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQuerySort = validate2238;
-var schema1616 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost", "-revision", "relevance"] };
-function validate2238(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQuerySort = validate2239;
+var schema1617 = { "type": "string", "enum": ["objectId", "planType", "-planType", "creationDate", "-creationDate", "planName", "-planName", "deductible", "-deductible", "outOfPocketLimit", "-outOfPocketLimit", "serviceCopay", "-serviceCopay", "premium", "yearWithoutCare", "yearWithDiabetes", "yearAtMost", "-revision", "relevance"] };
+function validate2239(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "objectId" || data === "planType" || data === "-planType" || data === "creationDate" || data === "-creationDate" || data === "planName" || data === "-planName" || data === "deductible" || data === "-deductible" || data === "outOfPocketLimit" || data === "-outOfPocketLimit" || data === "serviceCopay" || data === "-serviceCopay" || data === "premium" || data === "yearWithoutCare" || data === "yearWithDiabetes" || data === "yearAtMost" || data === "-revision" || data === "relevance")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1616.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1617.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2238.errors = vErrors;
+  validate2239.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryState = validate2239;
-function validate2239(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryState = validate2240;
+function validate2240(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -8144,25 +8158,25 @@ function validate2239(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2239.errors = vErrors;
+  validate2240.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryVariant = validate2240;
-var schema1618 = { "type": "string", "enum": ["standard"] };
-function validate2240(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryVariant = validate2241;
+var schema1619 = { "type": "string", "enum": ["standard"] };
+function validate2241(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "standard")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1618.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1619.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2240.errors = vErrors;
+  validate2241.errors = vErrors;
   return errors === 0;
 }
-var checkListPlansQueryZipCode = validate2241;
-function validate2241(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPlansQueryZipCode = validate2242;
+function validate2242(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -8178,11 +8192,11 @@ function validate2241(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2241.errors = vErrors;
+  validate2242.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryAge = validate2242;
-function validate2242(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryAge = validate2243;
+function validate2243(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -8196,39 +8210,39 @@ function validate2242(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
     }
   }
-  validate2242.errors = vErrors;
-  return errors === 0;
-}
-var checkListPositionsQueryExchange = validate2243;
-var schema1621 = { "type": "string", "enum": ["on", "any"] };
-function validate2243(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (typeof data !== "string") {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
-  }
-  if (!(data === "on" || data === "any")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1621.enum }, message: "must be equal to one of the allowed values" });
-  }
   validate2243.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryMarket = validate2244;
-var schema1622 = { "type": "string", "enum": ["individual", "small-group"] };
+var checkListPositionsQueryExchange = validate2244;
+var schema1622 = { "type": "string", "enum": ["on", "any"] };
 function validate2244(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  if (!(data === "individual" || data === "small-group")) {
+  if (!(data === "on" || data === "any")) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1622.enum }, message: "must be equal to one of the allowed values" });
   }
   validate2244.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryQuarter = validate2245;
+var checkListPositionsQueryMarket = validate2245;
+var schema1623 = { "type": "string", "enum": ["individual", "small-group"] };
 function validate2245(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (typeof data !== "string") {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
+  }
+  if (!(data === "individual" || data === "small-group")) {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1623.enum }, message: "must be equal to one of the allowed values" });
+  }
+  validate2245.errors = vErrors;
+  return errors === 0;
+}
+var checkListPositionsQueryQuarter = validate2246;
+function validate2246(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -8242,11 +8256,11 @@ function validate2245(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2245.errors = vErrors;
+  validate2246.errors = vErrors;
   return errors === 0;
 }
-var checkListPositionsQueryWhatIfPercent = validate2246;
-function validate2246(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkListPositionsQueryWhatIfPercent = validate2247;
+function validate2247(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -8259,12 +8273,12 @@ function validate2246(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate2246.errors = vErrors;
+  validate2247.errors = vErrors;
   return errors === 0;
 }
-var checkLocation = validate2247;
+var checkLocation = validate2248;
 var formats2 = /^(?:[a-z][a-z0-9+\-.]*:)?(?:\/?\/(?:(?:[a-z0-9\-._~!$&'()*+,;=:]|%[0-9a-f]{2})*@)?(?:\[(?:(?:(?:(?:[0-9a-f]{1,4}:){6}|::(?:[0-9a-f]{1,4}:){5}|(?:[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){4}|(?:(?:[0-9a-f]{1,4}:){0,1}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){3}|(?:(?:[0-9a-f]{1,4}:){0,2}[0-9a-f]{1,4})?::(?:[0-9a-f]{1,4}:){2}|(?:(?:[0-9a-f]{1,4}:){0,3}[0-9a-f]{1,4})?::[0-9a-f]{1,4}:|(?:(?:[0-9a-f]{1,4}:){0,4}[0-9a-f]{1,4})?::)(?:[0-9a-f]{1,4}:[0-9a-f]{1,4}|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?))|(?:(?:[0-9a-f]{1,4}:){0,5}[0-9a-f]{1,4})?::[0-9a-f]{1,4}|(?:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4})?::)|[Vv][0-9a-f]+\.[a-z0-9\-._~!$&'()*+,;=:]+)\]|(?:(?:25[0-5]|2[0-4]\d|[01]?\d\d?)\.){3}(?:25[0-5]|2[0-4]\d|[01]?\d\d?)|(?:[a-z0-9\-._~!$&'"()*+,;=]|%[0-9a-f]{2})*)(?::\d*)?(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*|\/(?:(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?|(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})+(?:\/(?:[a-z0-9\-._~!$&'"()*+,;=:@]|%[0-9a-f]{2})*)*)?(?:\?(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?(?:#(?:[a-z0-9\-._~!$&'"()*+,;=:@/?]|%[0-9a-f]{2})*)?$/i;
-function validate2247(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2248(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -8274,11 +8288,11 @@ function validate2247(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2247.errors = vErrors;
+  validate2248.errors = vErrors;
   return errors === 0;
 }
-var checkManifest = validate2323;
-function validate2324(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkManifest = validate2324;
+function validate2325(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -8384,22 +8398,22 @@ function validate2324(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2325.errors = vErrors;
+  return errors === 0;
+}
+function validate2324(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2325(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2325.errors : append(vErrors, validate2325.errors);
+    errors = vErrors.length;
+  }
   validate2324.errors = vErrors;
   return errors === 0;
 }
-function validate2323(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2324(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2324.errors : append(vErrors, validate2324.errors);
-    errors = vErrors.length;
-  }
-  validate2323.errors = vErrors;
-  return errors === 0;
-}
-var checkMarketDeclaration = validate2326;
+var checkMarketDeclaration = validate2327;
 var schema302 = { "type": "object", "additionalProperties": false, "properties": { "benchmarkPlans": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["kind", "objectIds"], "properties": { "kind": { "type": "string", "enum": ["silver", "dental"] }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "objectIds": { "type": "array", "minItems": 1, "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } } } } } }, "optionalPlans": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "$ref": "#/$defs/ObjectId" } } }, "zipCodes": { "type": "array", "maxItems": 5000, "if": { "minItems": 5001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["zipCode", "counties"], "properties": { "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } } } } } }, "crosswalk": { "type": "array", "maxItems": 20000, "if": { "minItems": 20001 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["from"], "properties": { "from": { "type": "string", "minLength": 1, "maxLength": 64 }, "to": { "type": "string", "minLength": 1, "maxLength": 64 }, "ageOffTo": { "type": "string", "minLength": 1, "maxLength": 64 }, "reason": { "type": "integer", "minimum": 0, "maximum": 99 }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "zipCodes": { "type": "array", "minItems": 1, "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" } } } } } } }, "sources": { "type": "array", "maxItems": 10, "if": { "minItems": 11 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["source"], "properties": { "source": { "$ref": "#/$defs/PlanSource" }, "counties": { "type": "array", "minItems": 1, "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "$ref": "#/$defs/County" } } }, "fingerprints": { "type": "array", "maxItems": 400, "if": { "minItems": 401 }, "else": { "items": { "type": "integer", "minimum": 0, "maximum": 4294967295 } } } } } } } } };
-function validate2327(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2328(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9161,20 +9175,20 @@ function validate2327(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2328.errors = vErrors;
+  return errors === 0;
+}
+function validate2327(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2328(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2328.errors : append(vErrors, validate2328.errors);
+    errors = vErrors.length;
+  }
   validate2327.errors = vErrors;
   return errors === 0;
 }
-function validate2326(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2327(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2327.errors : append(vErrors, validate2327.errors);
-    errors = vErrors.length;
-  }
-  validate2326.errors = vErrors;
-  return errors === 0;
-}
-var checkMarketPositions = validate2330;
+var checkMarketPositions = validate2331;
 var schema332 = { "type": "object", "additionalProperties": false, "required": ["state", "planYear", "market", "age", "ratingAreas", "assumptions", "items"], "properties": { "state": { "type": "string" }, "planYear": { "type": "integer", "format": "int32" }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "quarter": { "type": "integer", "format": "int32" }, "age": { "type": "integer", "format": "int32" }, "source": { "$ref": "#/$defs/PlanSource" }, "ratingAreas": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["ratingArea", "counties", "benchmarks"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "benchmarks": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["counties"], "properties": { "counties": { "type": "array", "items": { "$ref": "#/$defs/County" } }, "premium": { "$ref": "#/$defs/Dollars" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "objectId": { "type": "string" } } } } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "items": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "positions"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" }, "planType": { "type": "string" }, "variant": { "type": "string" }, "positions": { "type": "array", "items": { "$ref": "#/$defs/AreaPosition" } } } } } } };
 var schema336 = { "type": "string", "enum": ["undeclared-market", "missing-plan", "no-silver-plan", "no-dental-plan", "needs-zip-code", "unknown-rate", "unknown-ehb-share", "unknown-child-dental"] };
 var schema339 = { "type": "object", "additionalProperties": false, "required": ["ratingArea", "countyCount", "isWholeArea"], "properties": { "ratingArea": { "type": "integer", "format": "int32" }, "countyCount": { "type": "integer", "format": "int32" }, "isWholeArea": { "type": "boolean" }, "premium": { "$ref": "#/$defs/Dollars" }, "noPremium": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] }, "rank": { "type": "integer", "format": "int32" }, "rankedCount": { "type": "integer", "format": "int32" }, "unpricedCount": { "type": "integer", "format": "int32" }, "aboveLowest": { "$ref": "#/$defs/Dollars" }, "aboveBenchmark": { "type": "object", "additionalProperties": false, "required": ["min", "max"], "properties": { "min": { "type": "number" }, "max": { "type": "number" } } }, "noBenchmark": { "$ref": "#/$defs/NoBenchmarkReason" }, "previous": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "premium": { "$ref": "#/$defs/Dollars" }, "change": { "type": "number" }, "changePercent": { "type": "number" } } } } } };
@@ -9380,7 +9394,7 @@ function validate191(data, { instancePath = "", parentData, parentDataProperty, 
   validate191.errors = vErrors;
   return errors === 0;
 }
-function validate2331(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2332(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9685,21 +9699,21 @@ function validate2331(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2332.errors = vErrors;
+  return errors === 0;
+}
+function validate2331(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2332(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2332.errors : append(vErrors, validate2332.errors);
+    errors = vErrors.length;
+  }
   validate2331.errors = vErrors;
   return errors === 0;
 }
-function validate2330(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2331(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2331.errors : append(vErrors, validate2331.errors);
-    errors = vErrors.length;
-  }
-  validate2330.errors = vErrors;
-  return errors === 0;
-}
-var checkMe = validate2336;
-function validate2337(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMe = validate2337;
+function validate2338(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -9758,22 +9772,22 @@ function validate2337(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2338.errors = vErrors;
+  return errors === 0;
+}
+function validate2337(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2338(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2338.errors : append(vErrors, validate2338.errors);
+    errors = vErrors.length;
+  }
   validate2337.errors = vErrors;
   return errors === 0;
 }
-function validate2336(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2337(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2337.errors : append(vErrors, validate2337.errors);
-    errors = vErrors.length;
-  }
-  validate2336.errors = vErrors;
-  return errors === 0;
-}
-var checkMergePatch = validate2339;
+var checkMergePatch = validate2340;
 var schema217 = { "type": "object", "additionalProperties": true, "properties": { "planType": { "type": ["string", "null"] }, "creationDate": { "type": ["string", "null"] }, "planName": { "type": ["string", "null"] }, "issuer": { "type": ["string", "null"] }, "planYear": { "type": ["integer", "null"] }, "validFrom": { "type": ["string", "null"] }, "validTo": { "type": ["string", "null"] }, "state": { "type": ["string", "null"] }, "market": { "type": ["string", "null"] }, "metalLevel": { "type": ["string", "null"] }, "documents": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "attributes": { "type": ["object", "null"], "additionalProperties": { "type": ["string", "null"] } }, "premiums": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "ehbShare": { "type": ["number", "null"] }, "offeredTo": { "type": ["string", "null"] }, "birthCost": { "type": ["number", "null"] }, "diabetesCost": { "type": ["number", "null"] }, "fractureCost": { "type": ["number", "null"] }, "planCostShares": { "type": ["object", "null"], "additionalProperties": true }, "linkedPlanServices": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "benefits": { "type": ["array", "null"], "maxItems": 1000, "if": { "minItems": 1001 }, "else": { "items": { "type": "object", "additionalProperties": true } } }, "custom": { "type": ["object", "null"], "additionalProperties": true } } };
-function validate2339(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2340(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -10045,21 +10059,21 @@ function validate2339(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2339.errors = vErrors;
+  validate2340.errors = vErrors;
   return errors === 0;
 }
-var checkMetrics = validate2340;
-function validate2340(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMetrics = validate2341;
+function validate2341(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2340.errors = vErrors;
+  validate2341.errors = vErrors;
   return errors === 0;
 }
-var checkMonthlyPrice = validate2341;
-function validate2341(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkMonthlyPrice = validate2342;
+function validate2342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data == "number" && isFinite(data)) {
@@ -10072,21 +10086,21 @@ function validate2341(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "number" }, message: "must be number" });
   }
-  validate2341.errors = vErrors;
+  validate2342.errors = vErrors;
   return errors === 0;
 }
-var checkNextLink = validate2248;
-function validate2248(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkNextLink = validate2249;
+function validate2249(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2248.errors = vErrors;
+  validate2249.errors = vErrors;
   return errors === 0;
 }
-var checkObjectId = validate2342;
-function validate2342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkObjectId = validate2343;
+function validate2343(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -10102,11 +10116,11 @@ function validate2342(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2342.errors = vErrors;
+  validate2343.errors = vErrors;
   return errors === 0;
 }
-var checkOrg = validate2343;
-function validate2343(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkOrg = validate2344;
+function validate2344(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -10122,14 +10136,14 @@ function validate2343(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2343.errors = vErrors;
+  validate2344.errors = vErrors;
   return errors === 0;
 }
-var checkPipeline = validate2344;
+var checkPipeline = validate2345;
 var schema810 = { "type": "object", "additionalProperties": false, "required": ["observedAt", "store", "search", "history", "stream", "memory", "durability", "clock", "settings", "relay", "deadLetters", "pauses"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "store": { "type": "object", "additionalProperties": false, "properties": { "id": { "type": "string" }, "refusal": { "type": "string" } } }, "generation": { "type": "string" }, "elasticsearch": { "type": "object", "additionalProperties": false, "required": ["nodes"], "properties": { "nodes": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["address", "isUp"], "properties": { "address": { "type": "string" }, "name": { "type": "string" }, "isUp": { "type": "boolean" }, "reason": { "type": "string" } } } }, "health": { "type": "string", "enum": ["green", "yellow", "red"] } } }, "search": { "$ref": "#/$defs/Backlog" }, "history": { "$ref": "#/$defs/Backlog" }, "stream": { "type": "object", "additionalProperties": false, "required": ["entries", "bytes", "limitBytes"], "properties": { "entries": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "oldestAt": { "type": "string", "format": "date-time" }, "newestAt": { "type": "string", "format": "date-time" } } }, "memory": { "type": "object", "additionalProperties": false, "required": ["usedBytes", "warnings"], "properties": { "usedBytes": { "type": "integer", "minimum": 0 }, "limitBytes": { "type": "integer", "minimum": 1 }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "durability": { "type": "object", "additionalProperties": false, "required": ["evictionPolicy", "appendOnly", "warnings"], "properties": { "evictionPolicy": { "type": "string" }, "appendOnly": { "type": "boolean" }, "fsync": { "type": "string" }, "replicas": { "type": "object", "additionalProperties": false, "required": ["required", "known"], "properties": { "required": { "type": "integer", "minimum": 0 }, "known": { "type": "integer", "minimum": 0 } } }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "clock": { "type": "object", "additionalProperties": false, "required": ["offsetSeconds", "warnings"], "properties": { "offsetSeconds": { "type": "number" }, "warnings": { "type": "array", "items": { "type": "string" } } } }, "settings": { "type": "object", "additionalProperties": false, "required": ["warnings"], "properties": { "warnings": { "type": "array", "items": { "type": "string" } } } }, "rebuild": { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "plans", "rejected"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejected": { "type": "integer", "minimum": 0 } } }, "relay": { "type": "object", "additionalProperties": false, "properties": { "waiting": { "type": "integer", "minimum": 0 }, "oldestAt": { "type": "string", "format": "date-time" }, "oldestAgeSeconds": { "type": "number", "minimum": 0 } } }, "broker": { "type": "object", "additionalProperties": false, "required": ["observedAt", "queues", "deadLetters"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "queues": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "messages"], "properties": { "name": { "type": "string" }, "messages": { "type": "integer", "minimum": 0 } } } }, "deadLetters": { "type": "integer", "minimum": 0 } } }, "deadLetters": { "type": "object", "additionalProperties": false, "required": ["stored", "bytes", "redriving"], "properties": { "stored": { "type": "integer", "minimum": 0 }, "bytes": { "type": "integer", "minimum": 0 }, "redriving": { "type": "integer", "minimum": 0 } } }, "pauses": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["process", "part", "reason", "since", "seenAt"], "properties": { "process": { "type": "string" }, "part": { "type": "string" }, "reason": { "type": "string" }, "since": { "type": "string", "format": "date-time" }, "seenAt": { "type": "string", "format": "date-time" } } } }, "historyLost": { "type": "object", "additionalProperties": false, "required": ["foundAt", "before"], "properties": { "foundAt": { "type": "string", "format": "date-time" }, "before": { "type": "string", "format": "date-time" } } }, "drift": { "type": "object", "additionalProperties": false, "required": ["observedAt", "buckets", "plans", "documents", "behind", "repairs"], "properties": { "observedAt": { "type": "string", "format": "date-time" }, "buckets": { "type": "integer", "minimum": 0 }, "plans": { "type": "integer", "minimum": 0 }, "documents": { "type": "integer", "minimum": 0 }, "behind": { "type": "integer", "minimum": 0 }, "repairs": { "type": "integer", "minimum": 0 } } } } };
 var schema814 = { "type": "string", "enum": ["wanted", "filling", "auditing", "swapping", "abandoning", "ended"] };
 var pattern212 = new RegExp("^[0-9]{1,16}$", "u");
-function validate2345(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2346(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11163,20 +11177,20 @@ function validate2345(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2346.errors = vErrors;
+  return errors === 0;
+}
+function validate2345(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2346(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2346.errors : append(vErrors, validate2346.errors);
+    errors = vErrors.length;
+  }
   validate2345.errors = vErrors;
   return errors === 0;
 }
-function validate2344(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2345(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2345.errors : append(vErrors, validate2345.errors);
-    errors = vErrors.length;
-  }
-  validate2344.errors = vErrors;
-  return errors === 0;
-}
-var checkPlaces = validate2347;
+var checkPlaces = validate2348;
 function validate342(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -11289,7 +11303,7 @@ function validate342(data, { instancePath = "", parentData, parentDataProperty, 
   validate342.errors = vErrors;
   return errors === 0;
 }
-function validate2348(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2349(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11353,21 +11367,21 @@ function validate2348(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2349.errors = vErrors;
+  return errors === 0;
+}
+function validate2348(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2349(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2349.errors : append(vErrors, validate2349.errors);
+    errors = vErrors.length;
+  }
   validate2348.errors = vErrors;
   return errors === 0;
 }
-function validate2347(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2348(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2348.errors : append(vErrors, validate2348.errors);
-    errors = vErrors.length;
-  }
-  validate2347.errors = vErrors;
-  return errors === 0;
-}
-var checkPlan = validate2351;
-function validate2352(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlan = validate2352;
+function validate2353(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -11917,31 +11931,31 @@ function validate2352(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2353.errors = vErrors;
+  return errors === 0;
+}
+function validate2352(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2353(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2353.errors : append(vErrors, validate2353.errors);
+    errors = vErrors.length;
+  }
   validate2352.errors = vErrors;
   return errors === 0;
 }
-function validate2351(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2352(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2352.errors : append(vErrors, validate2352.errors);
-    errors = vErrors.length;
-  }
-  validate2351.errors = vErrors;
-  return errors === 0;
-}
-var checkPlanMerge = validate2359;
-function validate2359(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanMerge = validate2360;
+function validate2360(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {} else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2359.errors = vErrors;
+  validate2360.errors = vErrors;
   return errors === 0;
 }
-var checkPlanObject = validate2360;
-function validate2361(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanObject = validate2361;
+function validate2362(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs0 = errors;
@@ -12013,20 +12027,20 @@ function validate2361(data, { instancePath = "", parentData, parentDataProperty,
       }
     }
   }
+  validate2362.errors = vErrors;
+  return errors === 0;
+}
+function validate2361(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2362(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2362.errors : append(vErrors, validate2362.errors);
+    errors = vErrors.length;
+  }
   validate2361.errors = vErrors;
   return errors === 0;
 }
-function validate2360(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2361(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2361.errors : append(vErrors, validate2361.errors);
-    errors = vErrors.length;
-  }
-  validate2360.errors = vErrors;
-  return errors === 0;
-}
-var checkPlanPage = validate2368;
+var checkPlanPage = validate2369;
 var schema632 = { "type": "object", "additionalProperties": false, "required": ["objectId", "_org", "planType", "creationDate", "revision", "etag"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "planType": { "type": "string" }, "creationDate": { "$ref": "#/$defs/CalendarDate" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "state": { "type": "string" }, "metalLevel": { "type": "string" }, "deductible": { "$ref": "#/$defs/Amount" }, "outOfPocketLimit": { "$ref": "#/$defs/Amount" }, "serviceCopay": { "$ref": "#/$defs/Amount" }, "coinsurance": { "$ref": "#/$defs/Coinsurance" }, "deductibleApplies": { "$ref": "#/$defs/DeductibleApplies" }, "premium": { "$ref": "#/$defs/Amount" }, "yearWithoutCare": { "$ref": "#/$defs/Amount" }, "yearWithDiabetes": { "$ref": "#/$defs/Amount" }, "yearAtMost": { "$ref": "#/$defs/Amount" }, "plan": { "$ref": "#/$defs/Plan" }, "highlights": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "string" } } } } };
 function validate321(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -12889,7 +12903,7 @@ function validate324(data, { instancePath = "", parentData, parentDataProperty, 
   validate324.errors = vErrors;
   return errors === 0;
 }
-function validate2369(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2370(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13467,20 +13481,20 @@ function validate2369(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2370.errors = vErrors;
+  return errors === 0;
+}
+function validate2369(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2370(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2370.errors : append(vErrors, validate2370.errors);
+    errors = vErrors.length;
+  }
   validate2369.errors = vErrors;
   return errors === 0;
 }
-function validate2368(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2369(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2369.errors : append(vErrors, validate2369.errors);
-    errors = vErrors.length;
-  }
-  validate2368.errors = vErrors;
-  return errors === 0;
-}
-var checkPlanRevisionPage = validate2373;
+var checkPlanRevisionPage = validate2374;
 var schema733 = { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "operation", "at", "actor", "_org"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "$ref": "#/$defs/RevisionOperation" }, "at": { "type": "string", "format": "date-time" }, "actor": { "$ref": "#/$defs/Actor" }, "actorName": { "$ref": "#/$defs/ActorName" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "_org": { "$ref": "#/$defs/RevisionOrg" }, "base": { "$ref": "#/$defs/RevisionBase" }, "copyOf": { "$ref": "#/$defs/RevisionCopyOf" }, "marks": { "$ref": "#/$defs/Marks" } } };
 var schema711 = { "type": "string", "enum": ["create", "replace", "patch", "delete", "repair"] };
 var pattern100 = new RegExp("^[a-z][a-z-]{0,31}$", "u");
@@ -13663,7 +13677,7 @@ function validate368(data, { instancePath = "", parentData, parentDataProperty, 
   validate368.errors = vErrors;
   return errors === 0;
 }
-function validate2374(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2375(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13727,30 +13741,30 @@ function validate2374(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2375.errors = vErrors;
+  return errors === 0;
+}
+function validate2374(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2375(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2375.errors : append(vErrors, validate2375.errors);
+    errors = vErrors.length;
+  }
   validate2374.errors = vErrors;
   return errors === 0;
 }
-function validate2373(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2374(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2374.errors : append(vErrors, validate2374.errors);
-    errors = vErrors.length;
-  }
-  validate2373.errors = vErrors;
-  return errors === 0;
-}
-var checkPlanSearch = validate2377;
-function validate2377(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanSearch = validate2378;
+function validate2378(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {} else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2377.errors = vErrors;
+  validate2378.errors = vErrors;
   return errors === 0;
 }
-var checkPlanSearchCount = validate2378;
+var checkPlanSearchCount = validate2379;
 function validate2106(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -13889,7 +13903,7 @@ function validate2105(data, { instancePath = "", parentData, parentDataProperty,
   validate2105.errors = vErrors;
   return errors === 0;
 }
-function validate2379(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2380(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -13919,30 +13933,30 @@ function validate2379(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2380.errors = vErrors;
+  return errors === 0;
+}
+function validate2379(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2380(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2380.errors : append(vErrors, validate2380.errors);
+    errors = vErrors.length;
+  }
   validate2379.errors = vErrors;
   return errors === 0;
 }
-function validate2378(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2379(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2379.errors : append(vErrors, validate2379.errors);
-    errors = vErrors.length;
-  }
-  validate2378.errors = vErrors;
-  return errors === 0;
-}
-var checkPlanSearchLines = validate2382;
-function validate2382(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanSearchLines = validate2383;
+function validate2383(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2382.errors = vErrors;
+  validate2383.errors = vErrors;
   return errors === 0;
 }
-var checkPlanSearchResult = validate2383;
+var checkPlanSearchResult = validate2384;
 var schema1446 = { "type": "object", "required": ["hits"], "properties": { "total": { "$ref": "#/$defs/SearchTotal" }, "max_score": { "type": ["number", "null"] }, "hits": { "type": "array", "items": { "$ref": "#/$defs/PlanSearchHit" } } } };
 var schema1447 = { "type": "object", "additionalProperties": false, "required": ["value", "relation"], "properties": { "value": { "type": "integer", "minimum": 0 }, "relation": { "type": "string", "enum": ["eq", "gte"] } } };
 var schema1448 = { "type": "object", "required": ["_index", "_id", "_version"], "properties": { "_index": { "type": "string" }, "_id": { "$ref": "#/$defs/ObjectId" }, "_version": { "type": "integer" }, "_score": { "type": ["number", "null"] }, "_source": { "type": "object", "additionalProperties": true }, "sort": { "type": "array", "items": {} }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "inner_hits": { "type": "object", "additionalProperties": true } } };
@@ -14106,7 +14120,7 @@ function validate2109(data, { instancePath = "", parentData, parentDataProperty,
   validate2109.errors = vErrors;
   return errors === 0;
 }
-function validate2384(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2385(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14159,21 +14173,21 @@ function validate2384(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2385.errors = vErrors;
+  return errors === 0;
+}
+function validate2384(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2385(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2385.errors : append(vErrors, validate2385.errors);
+    errors = vErrors.length;
+  }
   validate2384.errors = vErrors;
   return errors === 0;
 }
-function validate2383(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2384(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2384.errors : append(vErrors, validate2384.errors);
-    errors = vErrors.length;
-  }
-  validate2383.errors = vErrors;
-  return errors === 0;
-}
-var checkPlanSearchResults = validate2388;
-function validate2388(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPlanSearchResults = validate2389;
+function validate2389(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14206,11 +14220,11 @@ function validate2388(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2388.errors = vErrors;
+  validate2389.errors = vErrors;
   return errors === 0;
 }
-var checkPosition = validate2389;
-function validate2389(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPosition = validate2390;
+function validate2390(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -14220,11 +14234,11 @@ function validate2389(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2389.errors = vErrors;
+  validate2390.errors = vErrors;
   return errors === 0;
 }
-var checkPrefer = validate2249;
-function validate2249(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkPrefer = validate2250;
+function validate2250(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -14234,10 +14248,10 @@ function validate2249(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2249.errors = vErrors;
+  validate2250.errors = vErrors;
   return errors === 0;
 }
-var checkProblem = validate2390;
+var checkProblem = validate2391;
 var formats0 = require_formats().fullFormats.uri;
 function validate137(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -14286,7 +14300,7 @@ function validate137(data, { instancePath = "", parentData, parentDataProperty, 
   validate137.errors = vErrors;
   return errors === 0;
 }
-function validate2391(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2392(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -14426,20 +14440,20 @@ function validate2391(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2392.errors = vErrors;
+  return errors === 0;
+}
+function validate2391(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2392(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2392.errors : append(vErrors, validate2392.errors);
+    errors = vErrors.length;
+  }
   validate2391.errors = vErrors;
   return errors === 0;
 }
-function validate2390(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2391(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2391.errors : append(vErrors, validate2391.errors);
-    errors = vErrors.length;
-  }
-  validate2390.errors = vErrors;
-  return errors === 0;
-}
-var checkQuote = validate2394;
+var checkQuote = validate2395;
 var schema423 = { "type": "object", "additionalProperties": false, "required": ["planYear", "county", "countyName", "state", "needsZipCode", "people", "items", "total", "leftOut", "leftOutTotal", "assumptions", "disclaimer"], "properties": { "planYear": { "type": "integer", "format": "int32" }, "months": { "type": "integer", "format": "int32", "minimum": 1, "maximum": 12 }, "county": { "$ref": "#/$defs/County" }, "countyName": { "type": "string" }, "state": { "type": "string" }, "needsZipCode": { "type": "boolean" }, "source": { "$ref": "#/$defs/PlanSource" }, "subsidy": { "$ref": "#/$defs/Subsidy" }, "people": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["program", "isQuoted"], "properties": { "program": { "$ref": "#/$defs/Program" }, "isQuoted": { "type": "boolean" }, "hasAffordableOffer": { "type": "boolean" } } } }, "familyTier": { "type": "string" }, "items": { "type": "array", "items": { "$ref": "#/$defs/QuoteItem" } }, "total": { "type": "integer", "format": "int32" }, "picks": { "type": "array", "maxItems": 3, "if": { "minItems": 4 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["lowest", "item"], "properties": { "lowest": { "type": "array", "items": { "type": "string", "enum": ["yearlyCost", "netPremium", "worstCase", "worstCaseNearLowestCost", "expectedYearlyCost", "costOfAnotherInsurer"] } }, "isReducedSilver": { "type": "boolean" }, "item": { "$ref": "#/$defs/QuoteItem" } } } } }, "byIncome": { "type": "array", "maxItems": 5, "if": { "minItems": 6 }, "else": { "items": { "$ref": "#/$defs/PlanByIncome" } } }, "leftOut": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "reason"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "issuer": { "type": "string" }, "reason": { "type": "string", "enum": ["needs-zip-code", "unknown-rate", "no-family-tier", "missing-variant"] } } } } }, "leftOutTotal": { "type": "integer", "format": "int32" }, "facets": { "type": "object", "additionalProperties": false, "required": ["metalLevel", "planType", "issuer", "features"], "properties": { "metalLevel": { "$ref": "#/$defs/FacetValues" }, "planType": { "$ref": "#/$defs/FacetValues" }, "issuer": { "$ref": "#/$defs/FacetValues" }, "features": { "$ref": "#/$defs/FacetValues" } } }, "careYears": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["name", "label", "care"], "properties": { "name": { "type": "string" }, "label": { "type": "string" }, "care": { "type": "array", "items": { "$ref": "#/$defs/Care" } } } } }, "defaultPrices": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["service", "name", "price"], "properties": { "service": { "type": "string" }, "name": { "type": "string" }, "price": { "$ref": "#/$defs/Dollars" } } } }, "renewal": { "$ref": "#/$defs/Renewal" }, "previousPlans": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["objectId"], "properties": { "objectId": { "type": "string" }, "planName": { "type": "string" }, "variantNames": { "type": "array", "items": { "type": "string" } }, "issuer": { "type": "string" }, "metalLevel": { "type": "string" } } } }, "assumptions": { "type": "array", "items": { "$ref": "#/$defs/Note" } }, "disclaimer": { "type": "string" } } };
 var schema360 = { "type": "string", "enum": ["none", "medicaid", "medicaid-or-chip", "medicare", "state-program"] };
 var schema425 = { "type": "object", "additionalProperties": false, "required": ["status", "detail", "silverVariant", "silverVariantLabel", "steps"], "properties": { "status": { "$ref": "#/$defs/SubsidyStatus" }, "reason": { "$ref": "#/$defs/NoBenchmarkReason" }, "detail": { "type": "string" }, "credit": { "$ref": "#/$defs/Dollars" }, "benchmark": { "$ref": "#/$defs/Dollars" }, "benchmarkPlan": { "type": "string" }, "silverPlanCount": { "type": "integer", "format": "int32" }, "issuerCount": { "type": "integer", "format": "int32" }, "povertyLine": { "$ref": "#/$defs/Dollars" }, "povertyPercent": { "type": "integer", "format": "int32" }, "incomeFloor": { "$ref": "#/$defs/Dollars" }, "isCoverageGap": { "$ref": "#/$defs/IsCoverageGap" }, "incomeLimit": { "$ref": "#/$defs/Dollars" }, "applicablePercentage": { "type": "number" }, "yearlyContribution": { "$ref": "#/$defs/Dollars" }, "monthlyContribution": { "$ref": "#/$defs/Dollars" }, "silverVariant": { "type": "string" }, "silverVariantLabel": { "type": "string" }, "steps": { "type": "array", "items": { "type": "object", "additionalProperties": false, "required": ["code", "text", "source"], "properties": { "code": { "type": "string" }, "text": { "type": "string" }, "values": { "$ref": "#/$defs/TextValues" }, "source": { "type": "string" } } } } } };
@@ -16126,7 +16140,7 @@ function validate255(data, { instancePath = "", parentData, parentDataProperty, 
   validate255.errors = vErrors;
   return errors === 0;
 }
-function validate2395(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2396(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17034,20 +17048,20 @@ function validate2395(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2396.errors = vErrors;
+  return errors === 0;
+}
+function validate2395(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2396(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2396.errors : append(vErrors, validate2396.errors);
+    errors = vErrors.length;
+  }
   validate2395.errors = vErrors;
   return errors === 0;
 }
-function validate2394(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2395(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2395.errors : append(vErrors, validate2395.errors);
-    errors = vErrors.length;
-  }
-  validate2394.errors = vErrors;
-  return errors === 0;
-}
-var checkQuoteRequest = validate2405;
+var checkQuoteRequest = validate2406;
 var schema353 = { "type": "object", "additionalProperties": false, "required": ["people"], "properties": { "planYear": { "type": "integer", "minimum": 1900, "maximum": 2999 }, "effectiveDate": { "$ref": "#/$defs/Day" }, "county": { "$ref": "#/$defs/County" }, "zipCode": { "type": "string", "minLength": 5, "maxLength": 5, "pattern": "^[0-9]{5}$" }, "org": { "$ref": "#/$defs/Org" }, "income": { "type": "number", "minimum": 0, "maximum": 1e8 }, "monthlyIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "jobOffer": { "type": "object", "additionalProperties": false, "required": ["employee"], "properties": { "employee": { "type": "integer", "minimum": 0, "maximum": 19 }, "employeePremium": { "$ref": "#/$defs/MonthlyPrice" }, "familyPremium": { "$ref": "#/$defs/MonthlyPrice" } } }, "householdSize": { "type": "integer", "minimum": 1, "maximum": 50 }, "people": { "type": "array", "minItems": 1, "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/QuotePerson" } } }, "benchmark": { "$ref": "#/$defs/MonthlyPrice" }, "credit": { "$ref": "#/$defs/MonthlyPrice" }, "currentPlan": { "$ref": "#/$defs/ObjectId" }, "previousIncome": { "type": "number", "minimum": 0, "maximum": 1e8 }, "hasCatastrophicExemption": { "type": "boolean" }, "coverage": { "type": "string", "enum": ["medical", "dental"] }, "market": { "type": "string", "enum": ["individual", "small-group"] }, "exchange": { "type": "string", "enum": ["on", "off", "any"] }, "filter": { "$ref": "#/$defs/QuoteFilter" }, "services": { "type": "array", "maxItems": 20, "if": { "minItems": 21 }, "else": { "items": { "$ref": "#/$defs/ServiceCode" } } }, "sort": { "type": "string", "enum": ["netPremium", "premium", "yearlyCost", "worstCase", "deductible", "outOfPocketLimit", "expectedYearlyCost"] }, "offset": { "type": "integer", "minimum": 0, "maximum": 1e5 }, "limit": { "type": "integer", "minimum": 0, "maximum": 200 }, "include": { "type": "array", "maxItems": 6, "if": { "minItems": 7 }, "else": { "items": { "type": "string", "enum": ["facets", "careYears", "previousPlans", "picks", "expectedCost", "byIncome"] } } } } };
 var schema359 = { "type": "object", "additionalProperties": false, "required": ["age"], "properties": { "age": { "type": "integer", "minimum": 0, "maximum": 120 }, "needsCoverage": { "type": "boolean" }, "hasOtherPlan": { "type": "boolean" }, "isCreditEligible": { "type": "boolean" }, "wasCreditEligible": { "type": "boolean" }, "isPregnant": { "type": "boolean" }, "usesTobacco": { "type": "boolean" }, "isTribalMember": { "type": "boolean" }, "relationship": { "type": "string", "enum": ["self", "spouse", "dependent"] }, "program": { "$ref": "#/$defs/Program" }, "pastUse": { "type": "string", "enum": ["low", "medium", "high"] }, "careYear": { "$ref": "#/$defs/CareYearName" }, "care": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "$ref": "#/$defs/Care" } } }, "drugs": { "type": "array", "maxItems": 30, "if": { "minItems": 31 }, "else": { "items": { "$ref": "#/$defs/Prescription" } } } } };
 var schema361 = { "type": "string", "enum": ["low", "medium", "high", "diabetes", "birth"] };
@@ -17303,7 +17317,7 @@ function validate200(data, { instancePath = "", parentData, parentDataProperty, 
   validate200.errors = vErrors;
   return errors === 0;
 }
-function validate2406(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2407(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -17760,22 +17774,22 @@ function validate2406(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2407.errors = vErrors;
+  return errors === 0;
+}
+function validate2406(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2407(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2407.errors : append(vErrors, validate2407.errors);
+    errors = vErrors.length;
+  }
   validate2406.errors = vErrors;
   return errors === 0;
 }
-function validate2405(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2406(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2406.errors : append(vErrors, validate2406.errors);
-    errors = vErrors.length;
-  }
-  validate2405.errors = vErrors;
-  return errors === 0;
-}
-var checkRebuild = validate2410;
+var checkRebuild = validate2411;
 var schema823 = { "type": "object", "additionalProperties": false, "required": ["rebuildId", "state", "generation", "mapping", "requestedAt", "plans", "rejections"], "properties": { "rebuildId": { "$ref": "#/$defs/RebuildId" }, "state": { "$ref": "#/$defs/RebuildState" }, "generation": { "type": "string" }, "mapping": { "type": "string" }, "startedBy": { "$ref": "#/$defs/Actor" }, "requestedAt": { "type": "string", "format": "date-time" }, "beganAt": { "type": "string", "format": "date-time" }, "endedAt": { "type": "string", "format": "date-time" }, "outcome": { "type": "string", "enum": ["finished", "failed", "abandoned"] }, "reason": { "type": "string" }, "plans": { "$ref": "#/$defs/RebuildProgress" }, "rejections": { "type": "object", "additionalProperties": false, "required": ["count", "isComplete", "items"], "properties": { "count": { "type": "integer", "minimum": 0 }, "isComplete": { "type": "boolean" }, "items": { "type": "array", "maxItems": 100, "if": { "minItems": 101 }, "else": { "items": { "type": "object", "additionalProperties": false, "required": ["objectId", "revision", "reason"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "reason": { "type": "string" } } } } } } } } };
-function validate2411(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2412(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -18057,21 +18071,21 @@ function validate2411(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2412.errors = vErrors;
+  return errors === 0;
+}
+function validate2411(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2412(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2412.errors : append(vErrors, validate2412.errors);
+    errors = vErrors.length;
+  }
   validate2411.errors = vErrors;
   return errors === 0;
 }
-function validate2410(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2411(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2411.errors : append(vErrors, validate2411.errors);
-    errors = vErrors.length;
-  }
-  validate2410.errors = vErrors;
-  return errors === 0;
-}
-var checkRebuildId = validate2413;
-function validate2413(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRebuildId = validate2414;
+function validate2414(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -18081,11 +18095,11 @@ function validate2413(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2413.errors = vErrors;
+  validate2414.errors = vErrors;
   return errors === 0;
 }
-var checkRedriveCount = validate2414;
-function validate2414(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRedriveCount = validate2415;
+function validate2415(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -18111,11 +18125,11 @@ function validate2414(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2414.errors = vErrors;
+  validate2415.errors = vErrors;
   return errors === 0;
 }
-var checkRetryAfter = validate2250;
-function validate2250(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRetryAfter = validate2251;
+function validate2251(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -18126,12 +18140,12 @@ function validate2250(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2250.errors = vErrors;
+  validate2251.errors = vErrors;
   return errors === 0;
 }
-var checkRevision = validate2415;
+var checkRevision = validate2416;
 var schema767 = { "type": "object", "additionalProperties": false, "required": ["revision", "operation", "at", "actor", "_org", "plan"], "properties": { "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "$ref": "#/$defs/RevisionOperation" }, "at": { "type": "string", "format": "date-time" }, "actor": { "$ref": "#/$defs/Actor" }, "actorName": { "$ref": "#/$defs/ActorName" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "_org": { "$ref": "#/$defs/RevisionOrg" }, "base": { "$ref": "#/$defs/RevisionBase" }, "copyOf": { "$ref": "#/$defs/RevisionCopyOf" }, "marks": { "$ref": "#/$defs/Marks" }, "plan": { "anyOf": [{ "$ref": "#/$defs/Plan" }, { "type": "null" }] } } };
-function validate2416(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2417(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -18338,21 +18352,21 @@ function validate2416(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2417.errors = vErrors;
+  return errors === 0;
+}
+function validate2416(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2417(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2417.errors : append(vErrors, validate2417.errors);
+    errors = vErrors.length;
+  }
   validate2416.errors = vErrors;
   return errors === 0;
 }
-function validate2415(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2416(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2416.errors : append(vErrors, validate2416.errors);
-    errors = vErrors.length;
-  }
-  validate2415.errors = vErrors;
-  return errors === 0;
-}
-var checkRevisionNumber = validate2420;
-function validate2420(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionNumber = validate2421;
+function validate2421(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -18366,11 +18380,11 @@ function validate2420(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2420.errors = vErrors;
+  validate2421.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionOperation = validate2421;
-function validate2421(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkRevisionOperation = validate2422;
+function validate2422(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -18379,10 +18393,10 @@ function validate2421(data, { instancePath = "", parentData, parentDataProperty,
   if (!(data === "create" || data === "replace" || data === "patch" || data === "delete" || data === "repair")) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema711.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2421.errors = vErrors;
+  validate2422.errors = vErrors;
   return errors === 0;
 }
-var checkRevisionPage = validate2422;
+var checkRevisionPage = validate2423;
 var schema709 = { "type": "object", "additionalProperties": false, "required": ["revision", "operation", "at", "actor", "_org"], "properties": { "revision": { "$ref": "#/$defs/RevisionNumber" }, "operation": { "$ref": "#/$defs/RevisionOperation" }, "at": { "type": "string", "format": "date-time" }, "actor": { "$ref": "#/$defs/Actor" }, "actorName": { "$ref": "#/$defs/ActorName" }, "statedByClient": { "$ref": "#/$defs/StatedByClient" }, "_org": { "$ref": "#/$defs/RevisionOrg" }, "base": { "$ref": "#/$defs/RevisionBase" }, "copyOf": { "$ref": "#/$defs/RevisionCopyOf" }, "marks": { "$ref": "#/$defs/Marks" } } };
 function validate357(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -18544,7 +18558,7 @@ function validate357(data, { instancePath = "", parentData, parentDataProperty, 
   validate357.errors = vErrors;
   return errors === 0;
 }
-function validate2423(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2424(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -18608,20 +18622,20 @@ function validate2423(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2424.errors = vErrors;
+  return errors === 0;
+}
+function validate2423(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2424(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2424.errors : append(vErrors, validate2424.errors);
+    errors = vErrors.length;
+  }
   validate2423.errors = vErrors;
   return errors === 0;
 }
-function validate2422(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2423(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2423.errors : append(vErrors, validate2423.errors);
-    errors = vErrors.length;
-  }
-  validate2422.errors = vErrors;
-  return errors === 0;
-}
-var checkSearchRequest = validate2426;
+var checkSearchRequest = validate2427;
 var schema884 = { "type": "object", "additionalProperties": false, "properties": { "query": { "$ref": "#/$defs/SearchQuery" }, "size": { "type": "integer", "minimum": 0, "maximum": 100 }, "from": { "type": "integer", "minimum": 0, "maximum": 9900 }, "sort": { "$ref": "#/$defs/SearchSort" }, "aggs": { "$ref": "#/$defs/SearchAggregations" }, "highlight": { "$ref": "#/$defs/SearchHighlight" }, "_source": { "$ref": "#/$defs/SearchSource" }, "track_total_hits": { "anyOf": [{ "title": "a boolean", "type": "boolean" }, { "title": "an integer from 1 to 100000", "type": "integer", "minimum": 1, "maximum": 1e5 }] }, "paged": { "type": "boolean" }, "cursor": { "type": "string", "minLength": 1, "maxLength": 32768 }, "allRelations": { "type": "boolean" }, "closeCursor": { "type": "boolean" } } };
 var schema885 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "properties": { "match": { "$ref": "#/$defs/MatchClause" }, "match_phrase": { "$ref": "#/$defs/MatchPhraseClause" }, "multi_match": { "$ref": "#/$defs/MultiMatchClause" }, "term": { "$ref": "#/$defs/TermClause" }, "terms": { "$ref": "#/$defs/TermsClause" }, "range": { "$ref": "#/$defs/RangeClause" }, "exists": { "$ref": "#/$defs/ExistsClause" }, "prefix": { "$ref": "#/$defs/PrefixClause" }, "wildcard": { "$ref": "#/$defs/WildcardClause" }, "fuzzy": { "$ref": "#/$defs/FuzzyClause" }, "ids": { "$ref": "#/$defs/IdsClause" }, "bool": { "$ref": "#/$defs/BoolClause" }, "has_child": { "$ref": "#/$defs/HasChildClause" }, "has_parent": { "$ref": "#/$defs/HasParentClause" }, "parent_id": { "$ref": "#/$defs/ParentIdClause" }, "match_all": { "$ref": "#/$defs/MatchAllClause" }, "nested": { "$ref": "#/$defs/NestedClause" } } };
 var schema886 = { "type": "object", "additionalProperties": false, "minProperties": 1, "maxProperties": 1, "patternProperties": { "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": { "anyOf": [{ "title": "a string", "$ref": "#/$defs/MatchWords" }, { "title": "a number", "$ref": "#/$defs/MatchNumber" }, { "title": "a boolean", "$ref": "#/$defs/MatchFlag" }] } }, "properties": { "_id": { "$ref": "#/$defs/MatchWhole" }, "planId": { "$ref": "#/$defs/MatchWhole" }, "attributes": { "$ref": "#/$defs/MatchWhole" }, "_org": { "$ref": "#/$defs/MatchWhole" }, "objectId": { "$ref": "#/$defs/MatchWhole" }, "objectType": { "$ref": "#/$defs/MatchWhole" }, "planType": { "$ref": "#/$defs/MatchWhole" }, "creationDate": { "$ref": "#/$defs/MatchDate" }, "planName": { "$ref": "#/$defs/MatchWords" }, "planName.keyword": { "$ref": "#/$defs/MatchWhole" }, "issuer": { "$ref": "#/$defs/MatchWhole" }, "planYear": { "$ref": "#/$defs/MatchNumber" }, "validFrom": { "$ref": "#/$defs/MatchDate" }, "validTo": { "$ref": "#/$defs/MatchDate" }, "state": { "$ref": "#/$defs/MatchWhole" }, "market": { "$ref": "#/$defs/MatchWhole" }, "metalLevel": { "$ref": "#/$defs/MatchWhole" }, "birthCost": { "$ref": "#/$defs/MatchNumber" }, "diabetesCost": { "$ref": "#/$defs/MatchNumber" }, "fractureCost": { "$ref": "#/$defs/MatchNumber" }, "deductible": { "$ref": "#/$defs/MatchNumber" }, "copay": { "$ref": "#/$defs/MatchNumber" }, "familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "name": { "$ref": "#/$defs/MatchWords" }, "name.keyword": { "$ref": "#/$defs/MatchWhole" }, "code": { "$ref": "#/$defs/MatchWhole" }, "covered": { "$ref": "#/$defs/MatchFlag" }, "coinsurance": { "$ref": "#/$defs/MatchNumber" }, "deductibleApplies": { "$ref": "#/$defs/MatchWhole" }, "per": { "$ref": "#/$defs/MatchWhole" }, "freeVisits": { "$ref": "#/$defs/MatchNumber" }, "copayVisits": { "$ref": "#/$defs/MatchNumber" }, "maxCopayDays": { "$ref": "#/$defs/MatchNumber" }, "maxCoinsurance": { "$ref": "#/$defs/MatchNumber" }, "isExcludedFromOutOfPocketLimit": { "$ref": "#/$defs/MatchFlag" }, "exclusions": { "$ref": "#/$defs/MatchWords" }, "notes": { "$ref": "#/$defs/MatchWords" }, "planCostShares.deductible": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.copay": { "$ref": "#/$defs/MatchNumber" }, "planCostShares._org": { "$ref": "#/$defs/MatchWhole" }, "planCostShares.objectId": { "$ref": "#/$defs/MatchWhole" }, "planCostShares.objectType": { "$ref": "#/$defs/MatchWhole" }, "planCostShares.familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "planCostShares.familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices._org": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.objectId": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.objectType": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.linkedService._org": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.linkedService.objectId": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.linkedService.objectType": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.linkedService.name": { "$ref": "#/$defs/MatchWords" }, "linkedPlanServices.linkedService.name.keyword": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.planserviceCostShares.deductible": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.copay": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares._org": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.planserviceCostShares.objectId": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.planserviceCostShares.objectType": { "$ref": "#/$defs/MatchWhole" }, "linkedPlanServices.planserviceCostShares.familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "linkedPlanServices.planserviceCostShares.familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" }, "benefits._org": { "$ref": "#/$defs/MatchWhole" }, "benefits.objectId": { "$ref": "#/$defs/MatchWhole" }, "benefits.objectType": { "$ref": "#/$defs/MatchWhole" }, "benefits.code": { "$ref": "#/$defs/MatchWhole" }, "benefits.name": { "$ref": "#/$defs/MatchWords" }, "benefits.name.keyword": { "$ref": "#/$defs/MatchWhole" }, "benefits.covered": { "$ref": "#/$defs/MatchFlag" }, "benefits.copay": { "$ref": "#/$defs/MatchNumber" }, "benefits.coinsurance": { "$ref": "#/$defs/MatchNumber" }, "benefits.per": { "$ref": "#/$defs/MatchWhole" }, "benefits.deductibleApplies": { "$ref": "#/$defs/MatchWhole" }, "benefits.freeVisits": { "$ref": "#/$defs/MatchNumber" }, "benefits.copayVisits": { "$ref": "#/$defs/MatchNumber" }, "benefits.maxCopayDays": { "$ref": "#/$defs/MatchNumber" }, "benefits.maxCoinsurance": { "$ref": "#/$defs/MatchNumber" }, "benefits.isExcludedFromOutOfPocketLimit": { "$ref": "#/$defs/MatchFlag" }, "benefits.exclusions": { "$ref": "#/$defs/MatchWords" }, "benefits.notes": { "$ref": "#/$defs/MatchWords" }, "linkedService._org": { "$ref": "#/$defs/MatchWhole" }, "linkedService.objectId": { "$ref": "#/$defs/MatchWhole" }, "linkedService.objectType": { "$ref": "#/$defs/MatchWhole" }, "linkedService.name": { "$ref": "#/$defs/MatchWords" }, "linkedService.name.keyword": { "$ref": "#/$defs/MatchWhole" }, "planserviceCostShares.deductible": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.copay": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares._org": { "$ref": "#/$defs/MatchWhole" }, "planserviceCostShares.objectId": { "$ref": "#/$defs/MatchWhole" }, "planserviceCostShares.objectType": { "$ref": "#/$defs/MatchWhole" }, "planserviceCostShares.familyDeductible": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.drugDeductible": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.familyDrugDeductible": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.outOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.familyOutOfPocketLimit": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.familyDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.familyDrugDeductiblePerPerson": { "$ref": "#/$defs/MatchNumber" }, "planserviceCostShares.familyOutOfPocketLimitPerPerson": { "$ref": "#/$defs/MatchNumber" } } };
@@ -30113,7 +30127,7 @@ function validate1164(data, { instancePath = "", parentData, parentDataProperty,
   validate1164.errors = vErrors;
   return errors === 0;
 }
-function validate2427(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2428(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -30265,20 +30279,20 @@ function validate2427(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2428.errors = vErrors;
+  return errors === 0;
+}
+function validate2427(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2428(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2428.errors : append(vErrors, validate2428.errors);
+    errors = vErrors.length;
+  }
   validate2427.errors = vErrors;
   return errors === 0;
 }
-function validate2426(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2427(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2427.errors : append(vErrors, validate2427.errors);
-    errors = vErrors.length;
-  }
-  validate2426.errors = vErrors;
-  return errors === 0;
-}
-var checkSearchResult = validate2434;
+var checkSearchResult = validate2435;
 var schema1481 = { "type": "object", "additionalProperties": false, "required": ["objectId", "relation", "planId", "revision", "etag", "score"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "relation": { "$ref": "#/$defs/Relation" }, "planId": { "$ref": "#/$defs/ObjectId" }, "_org": { "$ref": "#/$defs/Org" }, "parentId": { "$ref": "#/$defs/ObjectId" }, "revision": { "$ref": "#/$defs/RevisionNumber" }, "etag": { "$ref": "#/$defs/EntityTag" }, "score": { "type": ["number", "null"] }, "sort": { "type": "array", "items": { "type": ["string", "number", "boolean", "null"] } }, "source": { "type": "object", "additionalProperties": true }, "highlight": { "type": "object", "additionalProperties": { "type": "array", "items": { "type": "string" } } }, "innerHits": { "type": "object", "additionalProperties": { "$ref": "#/$defs/SearchInnerResult" } } } };
 var wrapper6 = { validate: validate2146 };
 function validate2147(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
@@ -30856,7 +30870,7 @@ function validate2150(data, { instancePath = "", parentData, parentDataProperty,
   validate2150.errors = vErrors;
   return errors === 0;
 }
-function validate2435(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2436(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -30999,35 +31013,35 @@ function validate2435(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2436.errors = vErrors;
+  return errors === 0;
+}
+function validate2435(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2436(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2436.errors : append(vErrors, validate2436.errors);
+    errors = vErrors.length;
+  }
   validate2435.errors = vErrors;
   return errors === 0;
 }
-function validate2434(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2435(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2435.errors : append(vErrors, validate2435.errors);
-    errors = vErrors.length;
-  }
-  validate2434.errors = vErrors;
-  return errors === 0;
-}
-var checkSearchType = validate2251;
-var schema1629 = { "type": "string", "enum": ["query_then_fetch", "dfs_query_then_fetch"] };
-function validate2251(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSearchType = validate2252;
+var schema1630 = { "type": "string", "enum": ["query_then_fetch", "dfs_query_then_fetch"] };
+function validate2252(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   if (!(data === "query_then_fetch" || data === "dfs_query_then_fetch")) {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1629.enum }, message: "must be equal to one of the allowed values" });
+    errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema1630.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2251.errors = vErrors;
+  validate2252.errors = vErrors;
   return errors === 0;
 }
-var checkSignInSettings = validate2439;
-function validate2439(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSignInSettings = validate2440;
+function validate2440(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -31079,11 +31093,11 @@ function validate2439(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
-  validate2439.errors = vErrors;
+  validate2440.errors = vErrors;
   return errors === 0;
 }
-var checkState = validate2440;
-function validate2440(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkState = validate2441;
+function validate2441(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -31096,12 +31110,12 @@ function validate2440(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2440.errors = vErrors;
+  validate2441.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryInclude = validate2252;
-var schema1630 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
-function validate2252(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryInclude = validate2253;
+var schema1631 = { "type": "array", "maxItems": 1, "if": { "minItems": 2 }, "else": { "items": { "type": "string", "enum": ["meant"] } } };
+function validate2253(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -31131,7 +31145,7 @@ function validate2252(data, { instancePath = "", parentData, parentDataProperty,
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "type", params: { type: "string" }, message: "must be string" });
         }
         if (!(data0 === "meant")) {
-          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1630.else.items.enum }, message: "must be equal to one of the allowed values" });
+          errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "enum", params: { allowedValues: schema1631.else.items.enum }, message: "must be equal to one of the allowed values" });
         }
       }
     }
@@ -31148,11 +31162,11 @@ function validate2252(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2252.errors = vErrors;
+  validate2253.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestQueryLimit = validate2253;
-function validate2253(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestQueryLimit = validate2254;
+function validate2254(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -31166,11 +31180,11 @@ function validate2253(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2253.errors = vErrors;
+  validate2254.errors = vErrors;
   return errors === 0;
 }
-var checkSuggestions = validate2441;
-function validate2442(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkSuggestions = validate2442;
+function validate2443(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -31385,20 +31399,20 @@ function validate2442(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2443.errors = vErrors;
+  return errors === 0;
+}
+function validate2442(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2443(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2443.errors : append(vErrors, validate2443.errors);
+    errors = vErrors.length;
+  }
   validate2442.errors = vErrors;
   return errors === 0;
 }
-function validate2441(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2442(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2442.errors : append(vErrors, validate2442.errors);
-    errors = vErrors.length;
-  }
-  validate2441.errors = vErrors;
-  return errors === 0;
-}
-var checkTransaction = validate2444;
+var checkTransaction = validate2445;
 var schema228 = { "type": "object", "additionalProperties": false, "required": ["action", "objectId", "revision"], "properties": { "action": { "type": "string", "enum": ["put", "delete", "undo", "patch"] }, "objectId": { "$ref": "#/$defs/ObjectId" }, "revision": { "type": "integer", "minimum": 0, "maximum": 9007199254740991 }, "plan": { "$ref": "#/$defs/Plan" }, "patch": { "$ref": "#/$defs/PlanMerge" }, "marks": { "$ref": "#/$defs/Marks" } } };
 function validate110(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -31523,7 +31537,7 @@ function validate110(data, { instancePath = "", parentData, parentDataProperty, 
   validate110.errors = vErrors;
   return errors === 0;
 }
-function validate2445(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2446(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -31590,20 +31604,20 @@ function validate2445(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2446.errors = vErrors;
+  return errors === 0;
+}
+function validate2445(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2446(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2446.errors : append(vErrors, validate2446.errors);
+    errors = vErrors.length;
+  }
   validate2445.errors = vErrors;
   return errors === 0;
 }
-function validate2444(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2445(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2445.errors : append(vErrors, validate2445.errors);
-    errors = vErrors.length;
-  }
-  validate2444.errors = vErrors;
-  return errors === 0;
-}
-var checkTransactionResult = validate2448;
+var checkTransactionResult = validate2449;
 var schema240 = { "type": "object", "additionalProperties": false, "required": ["objectId", "outcome", "revision"], "properties": { "objectId": { "$ref": "#/$defs/ObjectId" }, "outcome": { "type": "string", "enum": ["created", "replaced", "deleted", "unchanged"] }, "revision": { "type": "integer", "minimum": 0 } } };
 function validate120(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -31665,7 +31679,7 @@ function validate120(data, { instancePath = "", parentData, parentDataProperty, 
   validate120.errors = vErrors;
   return errors === 0;
 }
-function validate2449(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+function validate2450(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
@@ -31737,21 +31751,21 @@ function validate2449(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "object" }, message: "must be object" });
   }
+  validate2450.errors = vErrors;
+  return errors === 0;
+}
+function validate2449(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (!validate2450(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
+    vErrors = vErrors === null ? validate2450.errors : append(vErrors, validate2450.errors);
+    errors = vErrors.length;
+  }
   validate2449.errors = vErrors;
   return errors === 0;
 }
-function validate2448(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (!validate2449(data, { instancePath, parentData, parentDataProperty, rootData, dynamicAnchors })) {
-    vErrors = vErrors === null ? validate2449.errors : append(vErrors, validate2449.errors);
-    errors = vErrors.length;
-  }
-  validate2448.errors = vErrors;
-  return errors === 0;
-}
-var checkWords = validate2452;
-function validate2452(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkWords = validate2453;
+function validate2453(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -31767,11 +31781,11 @@ function validate2452(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2452.errors = vErrors;
+  validate2453.errors = vErrors;
   return errors === 0;
 }
-var checkWorkQueue = validate2453;
-function validate2453(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkWorkQueue = validate2454;
+function validate2454(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -31780,7 +31794,7 @@ function validate2453(data, { instancePath = "", parentData, parentDataProperty,
   if (!(data === "search" || data === "history")) {
     errors = (vErrors ??= []).push({ instancePath, keyword: "enum", params: { allowedValues: schema835.enum }, message: "must be equal to one of the allowed values" });
   }
-  validate2453.errors = vErrors;
+  validate2454.errors = vErrors;
   return errors === 0;
 }
 var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", "^[A-Za-z0-9._:~-]{1,128}$": "must be 1 to 128 letters, digits or . _ : ~ -", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{5}[A-Z]{2}[0-9]{7}$": "must be a HIOS plan ID of 14 characters", "^[1-9][0-9]*$": "must be an RxCUI, which is a number without leading zeros", "^[a-z][a-z-]{0,31}$": "must be up to 32 lowercase letters and hyphens, starting with a letter", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^(AUTO|auto|[012])$": "must be AUTO, 0, 1, or 2", "^[A-Za-z0-9][A-Za-z0-9_-]*$": "must start with a letter or digit and contain only letters, digits, _ and -", "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": "must have the form attributes.NAME", "^(true|false)?$": "must be true or false", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE" };
@@ -31795,6 +31809,7 @@ var checkChangesLimit2 = /* @__PURE__ */ listFaults(checkChangesLimit, patternWo
 var checkConsumers2 = /* @__PURE__ */ listFaults(checkConsumers, patternWords);
 var checkCounty2 = /* @__PURE__ */ listFaults(checkCounty, patternWords);
 var checkCreatePlanQueryIsDryRun2 = /* @__PURE__ */ listFaults(checkCreatePlanQueryIsDryRun, patternWords);
+var checkCreateQuote200CacheControl2 = /* @__PURE__ */ listFaults(checkCreateQuote200CacheControl, patternWords);
 var checkDay2 = /* @__PURE__ */ listFaults(checkDay, patternWords);
 var checkDeadLetter2 = /* @__PURE__ */ listFaults(checkDeadLetter, patternWords);
 var checkDeadLetterId2 = /* @__PURE__ */ listFaults(checkDeadLetterId, patternWords);
@@ -31910,6 +31925,7 @@ export {
   checkConsumers2 as checkConsumers,
   checkCounty2 as checkCounty,
   checkCreatePlanQueryIsDryRun2 as checkCreatePlanQueryIsDryRun,
+  checkCreateQuote200CacheControl2 as checkCreateQuote200CacheControl,
   checkDay2 as checkDay,
   checkDeadLetter2 as checkDeadLetter,
   checkDeadLetterId2 as checkDeadLetterId,
