@@ -29,7 +29,8 @@ const { planType, planName, issuer, name, notes, exclusions } = mapping.properti
 export const properties = {
   ...mapping.properties,
   planType: { ...planType, fields: sortable },
-  planName: { ...planName, fields: { ...planName.fields, ...sortable } },
+  // To highlight a field that is not stored, Elasticsearch would parse the plan's whole document.
+  planName: { ...planName, store: true, fields: { ...planName.fields, ...sortable } },
   issuer: { ...issuer, fields: { text: { type: 'text' } } },
   name: withoutNorms(name),
   notes: withoutNorms(notes),

@@ -3,6 +3,7 @@ import { Failure } from '../lib/failure.ts';
 import type { Query, Search } from './client.ts';
 import type { Searcher } from './cost/send-search.ts';
 import { requireSameTypes } from './live-fields.ts';
+import { sendForPlanHits } from './plan-hits.ts';
 import { mapSearchErrors } from './search-errors.ts';
 import { sendWithFallbacks } from './send-with-fallbacks.ts';
 
@@ -40,27 +41,25 @@ export interface PageBounds extends Searcher {
  * `timeoutMs`.
  *
  * @typeParam Source the type of `_source` in this index
+ * @param needsOnlyPlanHits whether `sendForPlanHits` can send it, whose sources have more fields than were asked for
  */
 export async function readHits<Source>(
   search: Search,
   { limit, timeoutMs, ...searcher }: PageBounds,
   request: SearchRequest,
+  needsOnlyPlanHits = false,
 ): Promise<Hits<Source>> {
   if (request.index === search.names.plans) requireSameTypes(search, request);
-  const answer = await mapSearchErrors(
-    sendWithFallbacks<Source>(
-      search,
-      {
-        track_total_hits: false,
-        ...request,
-        size: limit + 1,
-        timeout: `${timeoutMs}ms`,
-        allow_partial_search_results: false,
-        ...withoutFirstRound,
-      },
-      searcher,
-    ),
-  );
+  const sent = {
+    track_total_hits: false,
+    ...request,
+    size: limit + 1,
+    timeout: `${timeoutMs}ms`,
+    allow_partial_search_results: false,
+    ...withoutFirstRound,
+  };
+  const send = (each: SearchRequest) => sendWithFallbacks<Source>(search, each, searcher);
+  const answer = await mapSearchErrors(needsOnlyPlanHits ? sendForPlanHits(search, sent, send) : send(sent));
   if (answer.timed_out) throw new Failure('unavailable', 'The search took too long. Try again.');
   const { hits, total } = answer.hits;
   return {

@@ -1,4 +1,5 @@
 import { expect, test } from 'bun:test';
+import { findPlans } from '../../src/es/lists/plans.ts';
 import { closePointInTime, openPointInTime, searchDocuments } from '../../src/es/search-documents.ts';
 import { Compilation } from '../../src/handlers/search/compilation.ts';
 import { compileSearch } from '../../src/handlers/search/request.ts';
@@ -16,9 +17,9 @@ const plans = Array.from({ length: 60 }, (_, at) => ({
 }));
 const { joining: withDocuments, withPlanHits } = await openIndex(plans, 2);
 
-async function find(search, body) {
+async function find(search, body, changes = {}) {
   const compilation = new Compilation({ all: true });
-  const request = compileSearch(compilation, body, timeoutMs, true);
+  const request = { ...compileSearch(compilation, body, timeoutMs, true), ...changes };
   const { hits } = await searchDocuments(search, request, undefined, signal);
   const { sort = [], _source: source } = body;
   const options = { sorts: sort.length, source, inner: compilation.inner, hasOrgs: true };
@@ -84,9 +85,24 @@ test('random searches have the same hits with and without documents', async () =
 });
 
 test.each([
-  ['that can find children', { query: { match_all: {} } }],
   ['with highlights', { query: { match: { planName: 'gold' } }, highlight: { fields: { planName: {} } } }],
   ['with inner hits', { query: { has_child: { ...hasCostShare.has_child, inner_hits: {} } } }],
+])('a search %s has the same hits from planHit', async (_, body) => {
+  expect(await find(withPlanHits, body, { needsOnlyPlanHits: true })).toEqual(
+    await find(withDocuments, body),
+  );
+});
+
+test.each(['objectId', '-planName', 'relevance'])('a list by %s is the same from planHit', async (order) => {
+  const bounds = { limit: 5, timeoutMs, signal };
+  const list = (search) => findPlans(search, { q: 'visit' }, order, bounds, { total: true, facets: [] });
+  const expected = await list(withDocuments);
+  expect(expected.items).toHaveLength(5);
+  expect(await list(withPlanHits)).toEqual(expected);
+});
+
+test.each([
+  ['that can find children', { query: { match_all: {} } }],
   ['for a long text', { query: isPlan, _source: ['notes'] }],
 ])('a search %s reads the documents at once', async (_, body) => {
   const request = compileSearch(new Compilation({ all: true }), body, timeoutMs, true);

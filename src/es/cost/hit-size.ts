@@ -35,10 +35,12 @@ const sortValueBytes = 300;
 
 /** Returns the maximum size of a hit or an inner hit with these options, in bytes. */
 export function measureHit({ sort = [], highlight, _source: source, docvalue_fields }: HitOptions): number {
-  if (docvalue_fields?.includes('planHit')) return planHitBytes + listNameFields(sort).length * nameBytes;
+  const highlightBytes = highlight === undefined ? 0 : measureHighlight(highlight);
+  if (docvalue_fields?.includes('planHit'))
+    return planHitBytes + highlightBytes + listNameFields(sort).length * nameBytes;
   const names = listNameFields(sort).length + (source === false ? 0 : 1);
   const textBytes = names * nameBytes + countLongTexts(listIncluded(source)) * longTextBytes;
-  return otherBytes + textBytes + (highlight === undefined ? 0 : measureHighlight(highlight));
+  return otherBytes + textBytes + highlightBytes;
 }
 
 /** `_source` names its fields alone, in a list, or in `includes`. */

@@ -81,7 +81,7 @@ export async function findPlans(
     ...(counts.facets.length > 0 && { aggs: countValues(counts.facets) }),
     _source: [...summaryFields],
   };
-  const hits = await readHits<PlanSummary>(search, bounds, request);
+  const hits = await readHits<PlanSummary>(search, bounds, request, true);
   const { items, more } = hits;
   const ids = items.flatMap(({ _id: id }) => id ?? []);
   const prices =
@@ -91,7 +91,7 @@ export async function findPlans(
   const plans = items.flatMap(({ _source: plan, sort: place, inner_hits: inner }) => {
     if (plan === undefined) return [];
     const highlights = filter.q === undefined ? {} : { highlights: readHighlights(inner) };
-    return [{ ...plan, ...readPrice(order, place), ...prices?.get(plan.objectId), ...highlights }];
+    return [{ ...toSummary(plan), ...readPrice(order, place), ...prices?.get(plan.objectId), ...highlights }];
   });
   return {
     items: plans,
@@ -173,6 +173,12 @@ const summaryFields = [
   'state',
   'metalLevel',
 ];
+
+function toSummary(source: PlanSummary): PlanSummary {
+  const entries = Object.entries(source).filter(([field]) => summaryFields.includes(field));
+  // Every required property is among these fields.
+  return Object.fromEntries(entries) as PlanSummary;
+}
 
 interface Linked {
   readonly highlight?: { readonly name?: readonly string[] };
