@@ -34,11 +34,11 @@ export function PlanBand(props: {
   const about = [id, plan.issuer, plan.metalLevel, plan.planType, plan.market, plan.state, plan.planYear];
   const download = async () => {
     const query = `${new URLSearchParams(plans.map((each) => ['objectId', each.objectId]))}`;
-    const { file, left } = await askWorker('download', { query });
+    const { file, left, omission = '' } = await askWorker('download', { query });
     if (left.length < plans.length) saveFile(file, `${id}.xlsx`);
-    setFailure(
-      left.length === 0 ? '' : `Not in the workbook: ${left.join(' ')} The JSON tab downloads any plan.`,
-    );
+    const missing =
+      left.length === 0 ? '' : `Not in the workbook: ${left.join(' ')} The JSON tab downloads any plan.`;
+    setFailure(`${missing} ${omission}`.trim());
   };
   return (
     <Band lead={<BackToPlans />} title={title} isName>
