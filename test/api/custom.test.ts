@@ -258,8 +258,10 @@ describe('without a token', async () => {
       expect(await (await visit(`/v1/plans?${query}`)).json()).toMatchObject({ items: [] });
     for (const url of ['/v1/suggestions?prefix=confid', '/v1/plans?q=confidentail&include=meant']) {
       const response = await visit(url);
-      expect(response.status).toBe(200);
-      expect(await response.text()).not.toContain('confidential');
+      expect({ status: response.status, text: await response.text() }).toEqual({
+        status: 200,
+        text: expect.not.stringContaining('confidential'),
+      });
     }
   });
 });

@@ -3,6 +3,8 @@ import { makeFolder } from '../support/at-end.ts';
 import { everyKind, repeatField } from '../support/custom.ts';
 import { deleteIndices } from '../support/indices.ts';
 import { startPlanbase } from '../support/own-planbase.ts';
+import { call } from '../support/planbase.ts';
+import { largePlan } from '../support/plans.ts';
 import { takeSnapshot } from '../support/redis.ts';
 import { openOrg, patch, put } from '../support/transactions.ts';
 
@@ -42,6 +44,16 @@ test('recover cannot take a plan beyond 5,000 custom values', async () => {
   expect(said).toContain('has 5001');
   expect(await readCustom(plan)).toEqual({ ...nearlyFull, later: 1 });
   await planbase.run('recover', '--plan', plan.objectId, '--accept');
+});
+
+test('a plan with 5,000 custom fields and 1,000 services is indexed', async () => {
+  const plan = largePlan({ objectId: 'largest', services: 1_000 });
+  for (const [at, service] of plan.linkedPlanServices.entries()) service.custom = repeatField(5, at);
+  expect((await planbase.create(plan)).status).toBe(201);
+  await planbase.untilState(plan, 'searchable');
+  const body = { query: { term: { 'linkedPlanServices.custom.f4': 999 } } };
+  const response = await call('POST', '/v1/elastic/plans/_count', { base: roles.api.url, body });
+  expect(await response.json()).toMatchObject({ count: 1 });
 });
 
 test('a backup brings custom fields back', async () => {
