@@ -7,7 +7,12 @@ import { whenVisible } from '../support/when-visible.ts';
 
 const org = `custom-${unique()}.example`;
 const authorized = await authorize({ org });
-const open = await startApi({ PUBLIC_ORG: org, AUTH_ORGS: 'on', LOG_LEVEL: 'debug' });
+const open = await startApi({
+  PUBLIC_ORG: org,
+  AUTH_ORGS: 'on',
+  LOG_LEVEL: 'debug',
+  SEARCH_TIMEOUT_MS: '4000',
+});
 const paths: string[] = [];
 const anyRevision = { 'if-match': '*' };
 
