@@ -16,3 +16,12 @@
   path-http-verbs-order:
     # Swagger UI shows them in this order, and the example of `get` reads what that of `put` has stored.
     - '#/paths/~1v1~1markets~1{state}~1{planYear}~1drug-lists~1{issuerId}/get'
+    # `post` is the main operation, and `get` only its form without a body.
+    - '#/paths/~1v1~1elastic~1plans~1_search/get'
+    - '#/paths/~1v1~1elastic~1plans~1_count/get'
+  paths-kebab-case:
+    # Elasticsearch's clients choose these names.
+    - '#/paths/~1v1~1elastic~1plans~1_search'
+    - '#/paths/~1v1~1elastic~1plans~1_count'
+    - '#/paths/~1v1~1elastic~1_msearch'
+    - '#/paths/~1v1~1elastic~1plans~1_msearch'
