@@ -91,7 +91,8 @@ export function readAggregatedField(
 ): Field | undefined {
   const field = readField(translation, written, member(at, 'field'));
   const list = field && findList(field.name, path);
-  if (list === undefined) return field;
+  // Whether a list itself is missing is a question about its owner.
+  if (list === undefined || list === written) return field;
   const remedy = `put it in the aggs of {"nested":{"path":"${list}"}}, and use reverse_nested to count plans`;
   translation.fault(at, `is about a list; ${remedy}`);
   return undefined;

@@ -22,6 +22,8 @@ export interface Words {
   readonly at: string;
   /** Whether the client wrote only the text there. */
   readonly isShorthand?: boolean;
+  /** Whether it is one of several required texts of a clause, each of which may match somewhere else. */
+  readonly isOneOfSeveral?: boolean;
   readonly query: string | number | boolean;
   readonly operator: 'or' | 'and';
   readonly slop?: Json | undefined;
@@ -68,9 +70,17 @@ export const matchPhrase: SearchField = (words, field) => {
   });
 };
 
+/** The index also replaces these letters, which have no accent to remove. */
+const plainLetters = new Map(
+  Object.entries({ ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', đ: 'd', ð: 'd', þ: 'th', ł: 'l', ı: 'i' }),
+);
+const toIndexedLetters = (text: string) =>
+  fold(text).replaceAll(/\P{ASCII}/gu, (letter) => plainLetters.get(letter) ?? letter);
+
 export const matchPattern: SearchField = (words, field) => {
   const pattern = String(words.query);
-  const options = field.comparedAs === 'words' ? { value: fold(pattern) } : toWholeValue(pattern, field);
+  const options =
+    field.comparedAs === 'words' ? { value: toIndexedLetters(pattern) } : toWholeValue(pattern, field);
   return toLeaf('wildcard', words, field, options);
 };
 
@@ -97,7 +107,7 @@ function listUnfinished(words: Words, field: SearchedField, matchFinished: Searc
   if (last === undefined) return [nothing()];
   const [word] = last;
   const forms = [matchPattern({ ...words, query: `${word.replaceAll(/[,'’]/g, '')}*` }, field)];
-  // A wildcard is not analyzed, so "visits*" would miss "visit", and "straße*" the indexed "strasse".
+  // A wildcard is not analyzed, so "visits*" would miss "visit", and "womens*" the indexed "women" of "Women's".
   if (/[^a-z\d]|s$/i.test(word))
     forms.push(matchWords({ ...words, query: word, operator: 'and', typos: undefined }, field));
   const before = text.slice(0, last.index).trim();

@@ -59,8 +59,11 @@ function inLanguage(language: Language): TranslateClause {
     const fields = readWeightedFields(translation, options[fieldsName], member(at, fieldsName), boost);
     const texts = parsed.texts.filter((text) => text !== '');
     if (texts.length > 1 && !translation.admit('clauses', at, texts.length)) return nothing();
+    const isOneOfSeveral = texts.length > 1 && operator === 'and';
     const clauses = texts.map((query) =>
-      language.combineFields(searchEach({ translation, at, query, operator }, fields, parsed.search, place)),
+      language.combineFields(
+        searchEach({ translation, at, query, operator, isOneOfSeveral }, fields, parsed.search, place),
+      ),
     );
     return operator === 'and' ? allOf(clauses) : anyOf(clauses);
   };

@@ -15,6 +15,11 @@ const withInnerHits = (inner_hits) => ({
 test.each([
   [{ size: 101 }, '/size', 'search_after'],
   [{ from: 10_000 }, '/from', 'search_after'],
+  [texas, '/term', 'put it in query'],
+  [{ query: { term: { state: '' } } }, '/query/term/state', 'must not be empty'],
+  [{ query: { term: { 'planYear.keyword': 1 } } }, '/query/term/planYear.keyword', 'write planYear'],
+  [{ query: { range: { validTo: { lt: 0 } } } }, '/query/range/validTo/lt', '2026-01-31'],
+  [{ query: { range: { 'custom.zip': { lt: '02134' } } } }, '/query/range/custom.zip', 'only numbers'],
   [{ paged: true }, '/paged', 'search_after'],
   [{ track_scores: true }, '/track_scores', 'add _score to sort'],
   [{ query: { has_child: {} } }, '/query/has_child', 'nested'],

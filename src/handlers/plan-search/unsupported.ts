@@ -1,5 +1,6 @@
 /** Says what to write in place of the parts of Elasticsearch's language that are refused. */
 import { findType } from '../search/fields.ts';
+import { findTraits } from '../search/kinds.ts';
 import { suggest } from '../search/remedies.ts';
 
 const namesByRemedy: Readonly<Record<string, readonly string[]>> = {
@@ -68,6 +69,8 @@ export const findRemedy = (name: string): string | undefined => remedies.get(nam
 export function describeUnsupported(name: string, supported: readonly string[]): string {
   const isField = findType(name) !== undefined && (supported.includes('match') || supported.includes('aggs'));
   if (isField) return `is a field; put it in a clause, such as {"query":{"match":{"${name}":...}}}`;
+  const isClause = name === 'bool' || findTraits({ [name]: {} }) !== undefined;
+  if (isClause && supported.includes('aggs')) return 'is a clause; put it in query';
   const remedy = findRemedy(name) ?? suggest(name, supported);
-  return `is not supported; ${remedy ?? `leave it out, or use one of ${supported.join(', ')}`}`;
+  return `is not supported; ${remedy ?? `leave it out, and write only ${supported.join(', ')}`}`;
 }

@@ -101,13 +101,18 @@ function translateRange(translation: Translation, given: Json, { at }: Place): J
     const value = range[bound];
     if (value === null) delete range[bound];
     else if (typeof value === 'string') range[bound] = translateBound(translation, field, bound, value);
+    else if (value !== undefined && field.type === 'date')
+      translation.fault(
+        member(field.at, bound),
+        'must be a date such as 2026-01-31, or date math such as now-30d/d',
+      );
   }
   return { range: { [field.name]: translation.copied(field.at, range) } };
 }
 
-/** A range takes only numbers and dates, so the text itself says what it is, also for a custom field. */
 function translateBound(translation: Translation, field: Field, bound: string, text: string): Json {
-  if (!isDateMath(text)) return toValue(toValue(text, 'date', bound), 'double');
+  // For a custom field, the compiler decides which texts are numbers.
+  if (!isDateMath(text)) return toValue(text, field.type === 'any' ? 'date' : field.type, bound);
   const time = resolveDateMath(text, translation.nowMs, bound === 'gt' || bound === 'lte' ? 'up' : 'down');
   if (time !== undefined) return toValue(time, 'date', bound);
   const examples = 'such as now-30d/d or 2026-01-31||+1M';

@@ -152,7 +152,7 @@ export function searchEach(
   // The first has been counted with the clause itself.
   if (fields.length === 0 || !words.translation.admit('clauses', place.at, fields.length - 1)) return [];
   const lists = fields.map(({ name }) => findList(name, place.path));
-  const isSpread = lists.some((list) => list !== lists[0]);
+  const isSpread = words.isOneOfSeveral || lists.some((list) => list !== lists[0]);
   return fields.map((field, index) => {
     const query = search(words, field);
     const path = lists[index];
@@ -179,7 +179,7 @@ function searchAcross(
   if (!splits) return bestOf(searchEach(words, fields, matchWords, place), tieBreaker);
   if (!words.translation.admit('clauses', place.at, singleWords.length)) return nothing();
   const byWord = singleWords.map((query) =>
-    bestOf(searchEach({ ...words, query }, texts, matchWords, place), tieBreaker),
+    bestOf(searchEach({ ...words, query, isOneOfSeveral: needsAll }, texts, matchWords, place), tieBreaker),
   );
   return bestOf(
     [needsAll ? allOf(byWord) : anyOf(byWord), ...searchEach(words, others, matchWords, place)],

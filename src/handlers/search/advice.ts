@@ -228,7 +228,7 @@ function findRemedy(scope: Scope, possible: Relations, { fields = [], child, isS
   const ownPath = toPath(scope.start, fields[0] ?? '');
   if (first === undefined && findPath(ownPath)?.isPart) return `write ${ownPath}`;
   if (first === undefined)
-    return 'move it out of its join, or go up with has_parent in a query, or with reverse_nested or parent in an aggregation';
+    return 'move it out of its nested or join, or go up with reverse_nested in an aggregation, or at /v1/search with has_parent';
   const paths = fields.flatMap((field) =>
     intersect(inside, listHolders(field, scope.start)).map((relation) => toPath(relation, field)),
   );

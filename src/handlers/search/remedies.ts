@@ -139,8 +139,11 @@ function explain({ pointer, detail }: Fault, body: unknown, route: Route): strin
     return `${detail}; get further hits with ${route.paging}`;
   if (typeof value !== 'string') return detail;
   // Where a text may also be an object with options, the validator only names these two forms.
-  if (detail.startsWith('must be a string or') && value.length > searchBounds.characters)
-    return `must have at most ${searchBounds.characters} characters`;
+  if (detail.startsWith('must be a string or')) {
+    if (value === '') return 'must not be empty; omit it if it has no value';
+    if (value.length > searchBounds.characters)
+      return `must have at most ${searchBounds.characters} characters`;
+  }
   if (last === 'type' && value.endsWith('_prefix'))
     return `${detail}; for an incomplete word, ${useUnfinished}`;
   const name = value.slice(0, maxNameLength);
@@ -197,6 +200,8 @@ export function explainPlanField(written: string): string {
   }
   if (name === '_id') return 'cannot be used here; write objectId';
   const path = findPath(name);
+  if (name !== written && path !== undefined && path.type !== 'text' && findPath(written) === undefined)
+    return `is not a field; write ${name}, without .keyword`;
   if (path !== undefined) return describeUses(name, path);
   const map = [...mapPaths, 'attributes'].find((each) => name.startsWith(`${each}.`));
   if (map !== undefined)

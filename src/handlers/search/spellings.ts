@@ -8,11 +8,11 @@ import { withoutKeyword } from '../../es/paths.ts';
 import { isObject, type Json, type JsonObject } from '../../lib/json/value.ts';
 import { type Check, checkSearchRequest } from '../../routes/generated/validators.js';
 import { findType } from './fields.ts';
+import { findTraits } from './kinds.ts';
 import { findPath } from './resolve-path.ts';
 
 type Respell = (value: Json) => Json;
 
-const clausesOfOneField = ['match', 'match_phrase', 'term', 'terms', 'range', 'prefix', 'wildcard', 'fuzzy'];
 const bounds = ['gt', 'gte', 'lt', 'lte'];
 const dayMs = 86_400_000;
 
@@ -87,7 +87,7 @@ function respellSort(criterion: Json): Json {
 
 const respellQuery: Respell = (query) =>
   mapOnlyEntry(query, (kind, clause) => {
-    if (!clausesOfOneField.includes(kind)) return { [kind]: respellSearch(clause) };
+    if (findTraits({ [kind]: clause })?.fieldsIn !== 'key') return { [kind]: respellSearch(clause) };
     const respelled = mapOnlyEntry(clause, (name, operand) => ({
       [toField(name)]: respellOperand(operand, findType(toField(name))),
     }));
