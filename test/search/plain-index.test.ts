@@ -1,0 +1,88 @@
+import { expect, test } from 'bun:test';
+import { makeRandom } from '../../workshop/chaos/random.ts';
+import { openCatalog } from './plain-index.ts';
+import { makeCatalogSearch, makeSort } from './random-catalog.ts';
+
+const searches = process.env['PLANBASE_TEST_EVERYTHING'] === '1' ? 1_500 : 150;
+const seed = Number(process.env['PLANBASE_TEST_SEED'] ?? 1);
+// Both have the same words and values, and share Planbase's shards. Each plain index has only one of them.
+const catalogs = [await openCatalog(seed, 40), await openCatalog(seed + 1, 15)];
+const [{ search, searchPlain }] = catalogs;
+
+/** Scores are Planbase's own, `sort` has the ID and null, and Elasticsearch 7 gives some filters an empty `meta`. */
+const differing = ['_index', '_type', '_version', '_score', 'max_score', 'sort', 'meta'];
+
+function toComparable({ hits, aggregations }) {
+  return JSON.parse(JSON.stringify({ hits, aggregations }), (name, value) => {
+    if (differing.includes(name)) return undefined;
+    return typeof value === 'number' ? Number(value.toFixed(6)) : value;
+  });
+}
+
+const toIds = (hits) => hits.map(({ _id }) => _id);
+
+test('random searches have the hits and aggregations of a plain index', async () => {
+  const random = makeRandom(seed);
+  let withHits = 0;
+  for (let count = 0; count < searches; count++) {
+    const body = makeCatalogSearch(random);
+    const catalog = random.pick(catalogs);
+    const shown = JSON.stringify(body);
+    // A custom field has no type, so its buckets are always named as those of texts.
+    const hasTypedKeys = random.chance(0.5) && !shown.includes('"terms":{"field":"custom.rating');
+    const query = `?typed_keys=${hasTypedKeys}`;
+    const [found, expected] = await Promise.all([
+      catalog.search(body, query),
+      catalog.searchPlain(body, query),
+    ]);
+    if (found.status !== 200) {
+      expect(found.error.reason, shown).toMatch(/has several conditions on the list|exceeds the limit/);
+      continue;
+    }
+    if (found.warning?.includes('without typos')) continue;
+    expect(toComparable(found), shown).toEqual(toComparable(expected));
+    if (found.hits.hits.length > 0) withHits++;
+  }
+  expect(withHits).toBeGreaterThan(searches / 3);
+});
+
+test('search_after gives each plan once and in order, despite ties and missing values', async () => {
+  const random = makeRandom(seed);
+  for (const sort of [['_score'], ...Array.from({ length: searches / 15 }, () => makeSort(random))]) {
+    const hits = [];
+    for (let page = 0; page < 6; page++) {
+      const found = await search({ sort, size: 7, _source: false, search_after: hits.at(-1)?.sort });
+      expect(found.error, JSON.stringify(sort)).toBeUndefined();
+      hits.push(...found.hits.hits);
+    }
+    const expected = await searchPlain({ sort: [...sort, 'objectId'], size: 100 });
+    expect(toIds(hits), JSON.stringify(sort)).toEqual(toIds(expected.hits.hits));
+  }
+});
+
+test('search_after without an ID skips all ties', async () => {
+  const body = { sort: ['planType'], search_after: ['EPO'], size: 100 };
+  const expected = toIds((await searchPlain(body)).hits.hits);
+  expect(toIds((await search(body)).hits.hits).toSorted()).toEqual(expected.toSorted());
+});
+
+const weighted = { query: 'cedar massage', fields: ['planName^5', 'issuer^3', 'benefits.name^2'] };
+
+test.each([
+  { multi_match: weighted },
+  { multi_match: { ...weighted, type: 'most_fields', boost: 2 } },
+  { multi_match: { ...weighted, type: 'cross_fields' } },
+  { multi_match: { ...weighted, tie_breaker: 0.5 } },
+  { simple_query_string: weighted },
+  {
+    dis_max: {
+      queries: [{ match: { planName: 'gold' } }, { terms: { state: ['TX'], boost: 4 } }],
+      tie_breaker: 0.25,
+    },
+  },
+])('%j has the scores and highlights of a plain index', async (query) => {
+  const body = { query, size: 100, highlight: { fields: { planName: {} } } };
+  const byId = ({ hits }) =>
+    Object.fromEntries(hits.hits.map(({ _id, _score, highlight }) => [_id, { _score, highlight }]));
+  expect(byId(await search(body))).toEqual(byId(await searchPlain(body)));
+});

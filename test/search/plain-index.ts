@@ -1,0 +1,94 @@
+/** Stores the same plans in Planbase, and in the plain index with nested lists that `/v1/elastic` imitates. */
+import { expect } from 'bun:test';
+import { makeRandom } from '../../workshop/chaos/random.ts';
+import { atEnd } from '../support/at-end.ts';
+import { call, elasticsearch } from '../support/planbase.ts';
+import { createPlans } from '../support/searchable.ts';
+import { makeOrg } from './own-org.ts';
+import { makeCatalogPlan } from './random-catalog.ts';
+
+const keyword = { type: 'keyword', fields: { keyword: { type: 'keyword' } } };
+const text = { ...keyword, type: 'text' };
+const double = { type: 'double' };
+const date = { type: 'date', format: 'yyyy-MM-dd' };
+const costShares = { properties: { deductible: double, copay: double, outOfPocketLimit: double } };
+// With `include_in_root`, a path into a list means "some item" here, too.
+const list = (properties) => ({
+  type: 'nested',
+  include_in_root: true,
+  properties: { objectId: keyword, ...properties },
+});
+
+const definition = {
+  // Other tests search all indices that are not hidden.
+  settings: { hidden: true, number_of_replicas: 0, similarity: { default: { type: 'boolean' } } },
+  mappings: {
+    dynamic: false,
+    properties: {
+      objectId: keyword,
+      planName: text,
+      issuer: text,
+      planType: keyword,
+      state: keyword,
+      planYear: { type: 'integer' },
+      creationDate: date,
+      attributes: { properties: { region: keyword } },
+      custom: { properties: { rating: double, tags: keyword, pitch: text, reviewed: date } },
+      planCostShares: costShares,
+      benefits: list({
+        code: keyword,
+        name: text,
+        covered: { type: 'boolean' },
+        copay: double,
+        custom: { properties: { copay: keyword } },
+        otherTiers: { type: 'nested', properties: { copay: double, per: keyword } },
+      }),
+      linkedPlanServices: list({
+        linkedService: { properties: { name: text } },
+        planserviceCostShares: costShares,
+      }),
+    },
+  },
+};
+
+async function callEngine(method, path, body) {
+  const response = await fetch(`${elasticsearch}/${path}`, {
+    method,
+    body,
+    headers: { 'content-type': 'application/json' },
+  });
+  const answer = await response.json();
+  expect(answer.error, body).toBeUndefined();
+  return answer;
+}
+
+/** Returns a function that searches the plans of the caller with these headers. */
+export const searchAs =
+  (headers) =>
+  async (body, query = '') => {
+    const response = await call('POST', `/v1/elastic/plans/_search${query}`, { headers, body });
+    return { ...(await response.json()), status: response.status, warning: response.headers.get('warning') };
+  };
+
+/** Makes a new organization with random plans. Everything is removed `atEnd`. */
+export async function openCatalog(seed: number, count: number) {
+  const random = makeRandom(seed);
+  const owner = await makeOrg();
+  const plans = Array.from({ length: count }, (_, number) => makeCatalogPlan(random, owner, `p${number}`));
+  const index = `plain-${owner.org}`.toLowerCase();
+  await callEngine('PUT', index, JSON.stringify(definition));
+  atEnd(() => callEngine('DELETE', index));
+  const lines = plans
+    .flatMap((plan) => [{ index: { _id: plan.objectId } }, plan])
+    .map((line) => `${JSON.stringify(line)}\n`);
+  expect(await callEngine('POST', `${index}/_bulk?refresh=true`, lines.join(''))).toMatchObject({
+    errors: false,
+  });
+  await createPlans(plans, owner.headers);
+  return {
+    index,
+    headers: owner.headers,
+    search: searchAs(owner.headers),
+    searchPlain: (body, query = '') => callEngine('POST', `${index}/_search${query}`, JSON.stringify(body)),
+  };
+}
