@@ -7,6 +7,7 @@ import { newman } from './tools/newman.ts';
 import { oasdiff } from './tools/oasdiff.ts';
 import { openapiGenerator } from './tools/openapi-generator.ts';
 import { python } from './tools/python.ts';
+import { searchClients } from './tools/search-clients.ts';
 import type { Tool } from './tools/tool.ts';
 
 /**
@@ -118,7 +119,7 @@ export const suites: readonly Suite[] = [
   onEngines('clients', 120, {
     lane: 'instance',
     programs: ['chromium', 'jq', 'python3'],
-    longTools: [newman],
+    longTools: [newman, searchClients],
   }),
   {
     ...onEngines('released-clients', 240, {
