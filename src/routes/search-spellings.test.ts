@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
-import { judgeBody } from '../../routes/body-verdict.ts';
-import { checkSearchRequest } from '../../routes/generated/validators.js';
-import { respellBody } from './spellings.ts';
+import { respellBody } from '../handlers/search/spellings.ts';
+import { judgeBody } from './body-verdict.ts';
+import { checkSearchRequest } from './generated/validators.js';
 
 const encode = (search) => new TextEncoder().encode(JSON.stringify(search));
 const judge = (search) => judgeBody(encode(search), checkSearchRequest, undefined, respellBody);
