@@ -1,12 +1,12 @@
 import { type ChangeOptions, ChangeSet } from './change.ts';
 import { Changes, type ChangesQuery } from './changes.ts';
-import type { Http, Query, Schemas } from './contract.ts';
+import type { Http, Schemas } from './contract.ts';
 import { take } from './error.ts';
 import { Export, type ExportFilter, storedPlans } from './export.ts';
 import { FirstWrite } from './first-write.ts';
 import { createHttp } from './http.ts';
 import { type KnownOptions, mergeHeaders, optionNames, pickOptions, toOptionHeaders } from './options.ts';
-import { type Page, type PagedPath, readPages } from './pages.ts';
+import { type Page, type PagedPath, type PageQuery, readPages } from './pages.ts';
 import { Plans, type StoredPlan, toKeyHeader, type WriteOptions } from './plans.ts';
 import { classify } from './retries.ts';
 import { type Hit, readHits, type SearchOptions, type SearchResult, sendSearch } from './search.ts';
@@ -128,7 +128,7 @@ export class Planbase {
     return take(this.http.POST('/v1/transactions', { ...known, updatesBenchmark: false, params, body }));
   }
 
-  pages<Path extends PagedPath>(path: Path, query?: Query<Path>): AsyncGenerator<Page<Path>, void> {
+  pages<Path extends PagedPath>(path: Path, query?: PageQuery<Path>): AsyncGenerator<Page<Path>, void> {
     return readPages(this.http, path, query);
   }
 

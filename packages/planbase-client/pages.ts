@@ -1,4 +1,4 @@
-import type { Http, Query } from './contract.ts';
+import type { Http } from './contract.ts';
 import { type Result, take } from './error.ts';
 import type { paths } from './generated/types.ts';
 
@@ -8,10 +8,17 @@ export type PagedPath = '/v1/plans' | '/v1/revisions' | '/v1/manifest' | '/v1/de
 export type Page<Path extends PagedPath> =
   paths[Path]['get']['responses'][200]['content']['application/json'];
 
+/** The same as `Query`. It refers only to these paths, so that a new path of the API leaves the signatures below as they are. */
+export type PageQuery<Path extends PagedPath> = Pick<paths, PagedPath>[Path] extends {
+  get: { parameters: { query?: infer Given } };
+}
+  ? NonNullable<Given>
+  : never;
+
 export async function* readPages<Path extends PagedPath>(
   http: Http,
   path: Path,
-  query: Query<Path> | undefined,
+  query: PageQuery<Path> | undefined,
 ): AsyncGenerator<Page<Path>, void> {
   // A URL cannot have an empty list, so the API would take it for no filter.
   const { objectId } = Object(query);
