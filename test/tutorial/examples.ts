@@ -11,6 +11,15 @@ export function readExamples(page: string): Example[] {
   return Array.from(blocks, ([, commands = '', output = '…']) => ({ commands, output }));
 }
 
+/** Returns a page's first block in a language, and the `text` block right after it, if there is one. */
+export function readProgram(page: string, language: string): { program: string; output?: string } {
+  const fence = '```';
+  const block = new RegExp(`^${fence}${language}\n(.*?)^${fence}\n(?:${fence}text\n(.*?)^${fence})?`, 'ms');
+  const [, program, output] = block.exec(page) ?? [];
+  if (program === undefined) throw new Error(`The page has no ${language} block.`);
+  return { program, ...(output !== undefined && { output }) };
+}
+
 const separator = '-- end of example --\n';
 
 /** Runs examples in one shell, up to the first command that fails. Returns what each has printed. */

@@ -9,7 +9,7 @@ import { InstanceInUseError } from '../../local/start.ts';
 import { stopInstance } from '../../local/stop.ts';
 import { readSnippets } from '../clients/snippets.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
-import { type Example, readExamples, runExamples, toPattern } from './examples.ts';
+import { type Example, readExamples, readProgram, runExamples, toPattern } from './examples.ts';
 
 const env = { ...process.env, INSURANCE: 'off', PLANBASE_INSTANCE: 'test', [nodeCountVariable]: '1' };
 const instance = openInstance('test', env);
@@ -65,10 +65,21 @@ async function expectShownOutput(examples: readonly Example[]): Promise<void> {
   expect(readdirSync(folder)).toEqual([]);
 }
 
+/** Debian 12's Node.js is too old for Elasticsearch's client, so this adds the option that the guide names for Bun. */
+function toBunCommand(program: string): string {
+  const adapted = program
+    .replace('{ Client }', '{ Client, HttpConnection }')
+    .replace('new Client({', 'new Client({ Connection: HttpConnection,');
+  return `TOKEN=$(./dev token) node_modules/.bin/bun - <<'JS'\n${adapted}JS\n`;
+}
+
 test('the README stores, finds, and changes a plan, and runs the eight queries, as shown', async () => {
-  const examples = readExamples(await readPage('README.md'));
+  const page = await readPage('README.md');
+  const examples = readExamples(page);
   expect(examples).toHaveLength(4);
-  await expectShownOutput(examples);
+  // The opening search finds the plan that the first command stores.
+  const { program, output } = readProgram(page, 'js');
+  await expectShownOutput(examples.toSpliced(1, 0, { commands: toBunCommand(program), output }));
 });
 
 const guides = ['eight-queries', 'model', 'import', 'search', 'edit', 'reads', 'changes'];
@@ -77,6 +88,13 @@ test.each(guides)('the commands of docs/store/%s.md run as shown', async (name) 
   const examples = readExamples(await readPage(`docs/store/${name}.md`));
   expect(examples).not.toEqual([]);
   await expectShownOutput(examples);
+});
+
+test('the JavaScript program of docs/store/search.md finds its plan', async () => {
+  const page = await readPage('docs/store/search.md');
+  const [loadPlans] = readExamples(page);
+  const { program } = readProgram(page, 'js');
+  await expectShownOutput([loadPlans, { commands: toBunCommand(program), output: 'Cedar Choice\n' }]);
 });
 
 test('the commands of docs/store/api.md run as shown, and its program changes both plans', async () => {
