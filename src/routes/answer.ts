@@ -15,14 +15,17 @@ export class Json<T> {
   }
 }
 
+/** A piece of JSON, as text or in UTF-8. It never ends within a character. */
+export type JsonPart = string | Buffer;
+
 /** JSON that is too long to be copied as a whole. It is sent in parts as the client reads, and `bytes` is only the first. */
 export class JsonInParts<T> extends Json<T> {
-  readonly parts: readonly string[];
+  readonly parts: readonly JsonPart[];
   /** Called once nothing needs the parts anymore: they have been sent, or the client is gone. May be called again. */
   readonly release: () => void;
 
-  constructor(parts: readonly string[], release: () => void) {
-    super(parts[0] ?? '');
+  constructor(parts: readonly JsonPart[], release: () => void) {
+    super(String(parts[0] ?? ''));
     this.parts = parts;
     this.release = release;
   }

@@ -1,8 +1,5 @@
 import type { JsonInParts } from './answer.ts';
 
-/** Shorter parts are sent together. */
-const chunkLength = 65_536;
-
 /**
  * Encodes each part only when the client is ready for it, and releases the parts when the stream ends in any way.
  *
@@ -11,7 +8,7 @@ const chunkLength = 65_536;
 export function streamParts(
   { parts, release }: JsonInParts<unknown>,
   signal: AbortSignal,
-): ReadableStream<Uint8Array<ArrayBuffer>> {
+): ReadableStream<Uint8Array> {
   const unsent = parts.toReversed();
   const end = () => {
     unsent.length = 0;
@@ -23,9 +20,9 @@ export function streamParts(
   return new ReadableStream(
     {
       pull(controller) {
-        let chunk = '';
-        while (unsent.length > 0 && chunk.length < chunkLength) chunk += unsent.pop();
-        if (chunk !== '') return controller.enqueue(Buffer.from(chunk));
+        const part = unsent.pop();
+        if (part !== undefined)
+          return controller.enqueue(typeof part === 'string' ? Buffer.from(part) : part);
         end();
         controller.close();
       },

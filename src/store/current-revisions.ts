@@ -1,7 +1,7 @@
 import type { Caller } from './commit.ts';
 import type { Store } from './connection.ts';
 import { mapRedisErrors } from './errors.ts';
-import { call } from './library.ts';
+import { callForBytes } from './library.ts';
 import { bodyReads, mayRead, toCallerArgs } from './reads.ts';
 
 export interface PlanRevision {
@@ -9,8 +9,11 @@ export interface PlanRevision {
   readonly revision: number;
 }
 
-/** A body, or only its size in bytes. Undefined if the revision is not current, or if the caller may not see it. */
-export type CurrentBody = string | number | undefined;
+/**
+ * A body, or only its size in bytes. Undefined if the revision is not current, or if the caller may not see it. Bodies from
+ * Redis stay bytes: as a string, one character beyond Latin-1 would double their memory, and sending would copy them.
+ */
+export type CurrentBody = string | Buffer | number | undefined;
 
 /**
  * Reads those of the revisions that are still their plans' current ones: from the cache, and the rest in one call of
@@ -36,7 +39,7 @@ export async function readCurrent(
   );
   // The function returns a body or a size for each pair, and 0 for a revision that is not current.
   const answer = (await bodyReads.run(caller.org ?? '', () =>
-    mapRedisErrors(call(store, 'read_current', ...toCallerArgs(caller), bytes, ...pairs)),
-  )) as (string | number)[];
+    mapRedisErrors(callForBytes(store, 'read_current', ...toCallerArgs(caller), bytes, ...pairs)),
+  )) as (Buffer | number)[];
   return cached.map((body) => body ?? (answer.shift() || undefined));
 }

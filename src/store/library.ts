@@ -132,22 +132,42 @@ async function loadLibrary(redis: Redis): Promise<void> {
   }
 }
 
+interface Target {
+  readonly redis: Redis;
+  readonly names: Names;
+}
+
 /**
  * Calls a function of the library, and loads the library first if Redis does not have it. The key in the call routes it
  * in a cluster or a proxy, and identifies the store whose keys the function uses. Returns the answer once enough
  * replicas have what it is based on.
  */
-export async function call(
-  { redis, names }: { readonly redis: Redis; readonly names: Names },
+export function call(target: Target, name: FunctionName, ...args: (string | number)[]): Promise<unknown> {
+  return send(target, 'fcall', name, args);
+}
+
+/** Like `call`, but the strings of the answer are buffers. */
+export function callForBytes(
+  target: Target,
   name: FunctionName,
   ...args: (string | number)[]
+): Promise<unknown> {
+  return send(target, 'fcallBuffer', name, args);
+}
+
+async function send(
+  { redis, names }: Target,
+  method: 'fcall' | 'fcallBuffer',
+  name: FunctionName,
+  args: readonly (string | number)[],
 ): Promise<unknown> {
   const run = async () => {
     // Ask for the replicas' confirmation before making the call, so that ioredis sends both in one round trip. The
     // barrier waits for the end of this turn of the event loop, so its `WAIT` still follows the call.
     const replicated = untilReplicated(redis);
     const [answer] = await Promise.all([
-      redis.fcall(`${prefix}_${name}`, 1, names.state, ...args),
+      // ioredis has a variant with buffers of every command, but declares no type for this one.
+      redis[method as 'fcall'](`${prefix}_${name}`, 1, names.state, ...args),
       replicated,
     ]);
     return answer;

@@ -7,7 +7,7 @@ import { nextTurn } from '../../lib/in-turns.ts';
 import type { JsonObject } from '../../lib/json/value.ts';
 import { ownerOf } from '../../limits/shared-limit.ts';
 import { escapeStep } from '../../plan/document/tree.ts';
-import { Json, JsonInParts, problem } from '../../routes/answer.ts';
+import { Json, JsonInParts, type JsonPart, problem } from '../../routes/answer.ts';
 import type { Requests } from '../../routes/generated/handlers.ts';
 import type { Fault } from '../../routes/generated/validators.js';
 import { type Context, toCaller } from '../context.ts';
@@ -127,7 +127,7 @@ async function respond<Result>(
 }
 
 /** Releases the budget, or leaves that to the body. */
-function toBody<Result>(parts: readonly string[], budget: ResponseBudget, isPretty: boolean): Json<Result> {
+function toBody<Result>(parts: readonly JsonPart[], budget: ResponseBudget, isPretty: boolean): Json<Result> {
   const length = parts.reduce((sum, part) => sum + part.length, 0);
   if (length > maxJoinedLength) return new JsonInParts(parts, () => budget.release());
   budget.release();

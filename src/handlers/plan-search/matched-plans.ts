@@ -3,6 +3,7 @@
  * deleted since. That revision then comes from the history, unless it has been erased. Each read checks the organization.
  */
 import { inGroups } from '../../lib/groups.ts';
+import type { JsonPart } from '../../routes/answer.ts';
 import type { Caller } from '../../store/commit.ts';
 import { type PlanRevision, readCurrent } from '../../store/current-revisions.ts';
 import type { Context } from '../context.ts';
@@ -27,18 +28,19 @@ const earlierAtOnce = 4;
 export async function readMatchedPlans(
   reader: Reader,
   matched: readonly PlanRevision[],
-): Promise<Map<PlanRevision, string>> {
+): Promise<Map<PlanRevision, JsonPart>> {
   const { context, caller, budget } = reader;
-  const bodies = new Map<PlanRevision, string>();
+  const bodies = new Map<PlanRevision, JsonPart>();
   const charged = new Set<PlanRevision>();
   for (let unread = matched; unread.length > 0; ) {
     const found = await readCurrent(context.store, caller, unread, bytesPerCall);
     let bytes = 0;
     for (const [index, each] of unread.entries()) {
       const body = found[index];
-      if (typeof body === 'string') bodies.set(each, body);
-      if (body === undefined || charged.has(each)) continue;
-      bytes += typeof body === 'string' ? Buffer.byteLength(body) : body;
+      if (body === undefined) continue;
+      if (typeof body !== 'number') bodies.set(each, body);
+      if (charged.has(each)) continue;
+      bytes += typeof body === 'number' ? body : Buffer.byteLength(body);
       charged.add(each);
     }
     budget.add('plans', bytes);

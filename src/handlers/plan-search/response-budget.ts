@@ -16,8 +16,8 @@ const refusals = {
     `The response exceeds ${limit}. Lower size, or ask for fewer inner_hits, buckets, or searches.`,
 };
 
-/** A plan is in memory as it was read, and again as it is sent. */
-const copies = 2;
+/** Both are in memory while they wait, and again as they are sent. A plan also leaves the packets in which it has arrived. */
+const copies = { plans: 3, text: 2 };
 
 /** Left of the organization's budget for the body of the request itself. */
 const requestBytes = mebibyte;
@@ -31,21 +31,22 @@ export class ResponseBudget {
 
   constructor(bodies: SharedLimit, owner: string) {
     this.#reservation = bodies.open(owner);
-    this.#affordableBytes = (Math.min(bodies.maxOf(owner), bodies.bounds.maxTotal) - requestBytes) / copies;
+    this.#affordableBytes = Math.min(bodies.maxOf(owner), bodies.bounds.maxTotal) - requestBytes;
   }
 
   /** @throws {Failure} `malformed-parameter` if the response is too large, and `unavailable` if the budget is in use */
   add(kind: 'plans' | 'text', bytes: number): void {
     const wanted = this.#used[kind] + bytes;
-    const limit = Math.min(maxBytes[kind], this.#affordableBytes);
+    const limit = Math.min(maxBytes[kind], this.#affordableBytes / copies[kind]);
     if (wanted > limit)
       throw new Failure(
         'malformed-parameter',
         refusals[kind](`${Number((limit / mebibyte).toFixed(1))} MiB`),
       );
     // The plans also pay for their text in advance. Otherwise, several responses could each begin, and none finish.
-    const unpaid = wanted - Math.max(this.#used.plans, this.#used.text);
-    if (unpaid > 0 && !this.#reservation.grow(copies * unpaid)) {
+    const unpaid =
+      copies[kind] * wanted - Math.max(copies.plans * this.#used.plans, copies.text * this.#used.text);
+    if (unpaid > 0 && !this.#reservation.grow(unpaid)) {
       throw new Failure(
         'unavailable',
         'The server is sending too many large responses. Retry later, or lower size.',

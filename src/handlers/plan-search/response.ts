@@ -1,6 +1,7 @@
 /** Writes the result of a search in Elasticsearch's shape. */
 import type { FoundOnShards } from '../../es/search-documents.ts';
 import { count } from '../../lib/count.ts';
+import type { JsonPart } from '../../routes/answer.ts';
 import type { Schemas } from '../search/compilation.ts';
 import { writeHits } from './hits.ts';
 import type { Reader } from './matched-plans.ts';
@@ -16,7 +17,7 @@ export interface Searched {
 
 export interface Written {
   /** Joined, they are one JSON object. */
-  readonly parts: readonly string[];
+  readonly parts: readonly JsonPart[];
   readonly warnings: readonly string[];
 }
 
@@ -68,8 +69,8 @@ export function writeCount({ found, warnings }: Searched): Written {
 }
 
 /** Returns the parts of several JSON values as those of a list's items. */
-export function withCommas(values: readonly (readonly string[])[]): string[] {
-  const parts: string[] = [];
+export function withCommas(values: readonly (readonly JsonPart[])[]): JsonPart[] {
+  const parts: JsonPart[] = [];
   for (const value of values) {
     if (parts.length > 0) parts.push(',');
     parts.push(...value);
