@@ -9,6 +9,15 @@ const planbase = await startPlanbase({ INDEX_SHARDS: '1', ANTI_ENTROPY_MS: '3600
 const apis = [planbase.roles.api, ...(await Promise.all([2, 3, 4].map(() => planbase.start('api'))))];
 const many = (length, make) => Array.from({ length }, (_, at) => make(at));
 
+/** As many values as a plan can have. */
+const makeCustom = (at) =>
+  Object.fromEntries(
+    many(50, (name) => [
+      `x${name}`,
+      many(100, (i) => (name % 2 ? 100 * at + i : `x-ray a ${at} ${name} ${i}`)),
+    ]),
+  );
+
 const orgs = await Promise.all(many(4, makeOrg));
 for (const { object, plan, headers } of orgs) {
   for (let at = 0; at < 100; at++) {
@@ -19,7 +28,8 @@ for (const { object, plan, headers } of orgs) {
       covered: true,
       copay: at + i,
     }));
-    expect((await planbase.create(plan(`${at}`, { benefits }), headers)).status).toBe(201);
+    const custom = at < 10 ? makeCustom(at) : undefined;
+    expect((await planbase.create(plan(`${at}`, { benefits, custom }), headers)).status).toBe(201);
   }
 }
 await planbase.untilAtRest();
@@ -168,6 +178,24 @@ const planKinds = {
     const nested = { path: 'benefits', filter: { term: { 'benefits.covered': true } } };
     const query = inBenefits({ match: { 'benefits.name': 'a' } }, { size: 9 });
     return [{ size: scale, query, sort: [{ 'benefits.copay': { mode: 'max', nested } }] }];
+  },
+  customWildcards: (scale, variant) => [{ query: toWildcard('a', scale / 3, variant, 'custom.x0') }],
+  customNames: (scale, variant) => [
+    { query: { bool: { should: many(scale, (at) => ({ match: { [`custom.x${at}`]: `a ${variant}` } })) } } },
+  ],
+  customSorts: (scale) => [{ from: 99 * scale, sort: many(5, (at) => ({ [`custom.x${at}`]: 'desc' })) }],
+  customBuckets: (scale) => {
+    const inner = {
+      terms: { field: 'custom.x2', size: 3 },
+      aggs: { spread: { percentiles: { field: 'custom.x1' } } },
+    };
+    return [{ size: 0, aggs: { outer: { terms: { field: 'custom.x0', size: scale }, aggs: { inner } } } }];
+  },
+  customRanks: (scale) => {
+    const terms = { field: 'custom.x0', size: scale, order: { values: 'desc' } };
+    return [
+      { size: 0, aggs: { ranked: { terms, aggs: { values: { value_count: { field: 'custom.x1' } } } } } },
+    ];
   },
   manySearches: (scale, variant) => many(10, (at) => planKinds.postFilter(scale, `${at}${variant}`)).flat(),
 };
