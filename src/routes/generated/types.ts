@@ -1450,10 +1450,8 @@ export interface components {
          *     }
          */
         Custom: {
-            [key: string]: string | number | boolean | components["schemas"]["CustomValue"][];
+            [key: string]: string | number | boolean | (string | number | boolean)[];
         };
-        /** @description An item of a list in `custom`. */
-        CustomValue: string | number | boolean;
         PlanTier: {
             tier: components["schemas"]["Tier"];
             deductible?: components["schemas"]["Amount"];
