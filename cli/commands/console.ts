@@ -21,7 +21,8 @@ export const devConsole = defineCommand(
     purpose:
       'Sends requests from a file or the terminal and prints the responses. A request is a line such as ' +
       '"GET _search", followed by JSON; #, // and /* start comments. In a terminal, an empty line sends it, the up arrow ' +
-      'recalls earlier lines, and Ctrl-D exits. Searches go to POST /v1/search; paths under /v1 are sent as is.',
+      'recalls earlier lines, and Ctrl-D exits. Searches go to POST /v1/search; paths under /v1 are sent as is. ' +
+      '"POST /v1/elastic/plans/_search" finds whole plans.',
     operands: [['[FILE]', 'A file with requests, or - for standard input. Default: the terminal.']],
     options: {
       examples: {

@@ -1,4 +1,5 @@
 import { table } from '../../src/lib/terminal/print.ts';
+import { isPlanHit, toPlanRows } from './plan-rows.ts';
 import type { ConsoleResponse } from './send.ts';
 
 /** `SearchResult` of the contract. */
@@ -37,6 +38,16 @@ export function formatResponse({ status, body, tookMs }: ConsoleResponse, asJson
   const { total, hits, aggregations } = Array.isArray(body.hits)
     ? (body as Result)
     : toResult(body as ElasticResult);
+  const elasticHits: readonly object[] | undefined = (body as ElasticResult).hits.hits;
+  const rows = elasticHits?.every(isPlanHit) ? toPlanRows(elasticHits) : toObjectRows(hits);
+  return [
+    `${head}, ${total?.value ?? 'an unknown number'} found`,
+    ...(hits.length > 0 ? [table(rows)] : []),
+    ...(aggregations === undefined ? [] : [JSON.stringify(aggregations, null, 2)]),
+  ].join('\n');
+}
+
+function toObjectRows(hits: Result['hits']): string[][] {
   const rows = hits.map(({ relation, objectId, planId, score, source }) => [
     relation,
     objectId,
@@ -44,11 +55,7 @@ export function formatResponse({ status, body, tookMs }: ConsoleResponse, asJson
     score?.toFixed(2) ?? '-',
     shorten(JSON.stringify(source) ?? ''),
   ]);
-  return [
-    `${head}, ${total?.value ?? 'an unknown number'} found`,
-    ...(rows.length > 0 ? [table([['relation', 'id', 'plan', 'score', 'source'], ...rows])] : []),
-    ...(aggregations === undefined ? [] : [JSON.stringify(aggregations, null, 2)]),
-  ].join('\n');
+  return [['relation', 'id', 'plan', 'score', 'source'], ...rows];
 }
 
 function shorten(text: string): string {

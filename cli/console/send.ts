@@ -52,6 +52,7 @@ function forApi(request: ConsoleRequest): ConsoleRequest {
   const { method, path, line, body } = request;
   const search = toSearchBody(request, ', or use --direct for Elasticsearch');
   if (search !== undefined) return { ...request, method: 'POST', path: 'v1/search', body: search };
+  if (path.startsWith('v1/elastic/')) return forElasticsearch(request);
   if (!path.startsWith('v1/'))
     throw new ExplainedError(
       `The API has no ${path} (line ${line}): use _search or a path under /v1, or --direct for Elasticsearch.`,

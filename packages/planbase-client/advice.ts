@@ -1,17 +1,19 @@
 /** What the response to a search says about the search itself. */
 export interface SearchAdvice {
-  /** Why a part of the search can have no effect, and what to write instead. From the header `Search-Advice`. */
+  /** Why a part of the search can have no effect, and what to write instead. From `Search-Advice` or `Warning`. */
   readonly advice: readonly string[];
   /** The relations whose objects were left out of the hits, such as `benefit`. From the header `Omitted-Relations`. */
   readonly omittedRelations: readonly string[];
 }
 
-/** Reads the advice from the response to `POST /v1/search`. A header that is absent gives an empty list. */
+/** Reads the advice from the response to a search. A header that is absent gives an empty list. */
 export function readAdvice({ headers }: Pick<Response, 'headers'>): SearchAdvice {
   // Within a string, a backslash comes before each quotation mark and backslash (RFC 9651 §3.3.3).
   const strings = (headers.get('search-advice') ?? '').matchAll(/"((?:[^"\\]|\\.)*)"?/g);
+  // Below `/v1/elastic`, advice is a warning. Those of a proxy have another name.
+  const warnings = (headers.get('warning') ?? '').matchAll(/299 planbase "([^"]*)"/g);
   return {
-    advice: Array.from(strings, ([, text = '']) => text.replaceAll(/\\(.)/g, '$1')),
+    advice: Array.from([...strings, ...warnings], ([, text = '']) => text.replaceAll(/\\(.)/g, '$1')),
     omittedRelations: headers.get('omitted-relations')?.match(/[^\s,]+/g) ?? [],
   };
 }

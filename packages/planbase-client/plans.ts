@@ -4,7 +4,11 @@ import { knownErrors, PlanbaseError, type Result, take, toError } from './error.
 import { planProperties } from './generated/types.ts';
 import { type CallOptions, pickOptions } from './options.ts';
 import { readPages } from './pages.ts';
+import type { Selected } from './plan-paths.ts';
+import { type PlanSearchResult, searchPlans } from './plan-search.ts';
+import type { PlanSearchRequest } from './plan-search-request.ts';
 import { sleep, toDelayMs } from './retries.ts';
+import type { SearchOptions } from './search.ts';
 import type { Settings } from './transport.ts';
 
 export type StoredPlan = Schemas['PlanAtRevision'];
@@ -115,6 +119,20 @@ export class Plans {
         yield item;
       }
     }
+  }
+
+  /** Finds plans by the paths of their JSON, in Elasticsearch's language. Throws rather than return an incomplete result. */
+  search(
+    request?: PlanSearchRequest & { _source?: true },
+    options?: SearchOptions,
+  ): Promise<PlanSearchResult>;
+  /** With `_source`, each plan has only the chosen paths. */
+  search(request: PlanSearchRequest, options?: SearchOptions): Promise<PlanSearchResult<Selected<Plan>>>;
+  search(
+    request: PlanSearchRequest = {},
+    options?: SearchOptions,
+  ): Promise<PlanSearchResult<Selected<Plan>>> {
+    return searchPlans(this.#http, request, options);
   }
 
   async create(plan: Plan, options: WriteOptions = {}): Promise<StoredPlan> {

@@ -1,6 +1,6 @@
 import { readAdvice, type SearchAdvice } from './advice.ts';
 import type { Http, Schemas } from './contract.ts';
-import { PlanbaseError, take } from './error.ts';
+import { PlanbaseError, type Result, take } from './error.ts';
 import { pickOptions } from './options.ts';
 import type { Settings } from './transport.ts';
 
@@ -28,6 +28,13 @@ export async function sendSearch(
   options: SearchOptions | undefined,
 ): Promise<SearchResult> {
   const answer = await http.POST('/v1/search', { ...pickOptions(options), body });
+  return await takeWithAdvice(answer, options);
+}
+
+export async function takeWithAdvice<Body>(
+  answer: Result<Body>,
+  options: SearchOptions | undefined,
+): Promise<Body> {
   const result = await take(answer);
   const found = readAdvice(answer.response);
   if (found.advice.length > 0 || found.omittedRelations.length > 0) options?.onAdvice?.(found);

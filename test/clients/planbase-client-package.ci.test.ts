@@ -63,11 +63,11 @@ describe("the README's program", () => {
     await expect(run(['node', 'program.js'], url)).rejects.toThrow("lost the request's token");
   });
 
-  test('runs after esbuild has bundled it for browsers, to at most 12 kB', async () => {
+  test('runs after esbuild has bundled it for browsers, to at most 12.5 kB', async () => {
     const options = '--bundle --minify --platform=browser --format=esm --outfile=bundle.js'.split(' ');
     await run([resolve('node_modules/.bin/esbuild'), 'program.js', ...options]);
     expect(await run([process.execPath, 'bundle.js'])).toBe('example.com:pine\n');
-    expect(gzipSync(await Bun.file(join(folder, 'bundle.js')).bytes()).length).toBeLessThanOrEqual(12_000);
+    expect(gzipSync(await Bun.file(join(folder, 'bundle.js')).bytes()).length).toBeLessThanOrEqual(12_500);
   });
 
   test("compiles with the package's types", async () => {

@@ -1,0 +1,34 @@
+/** The paths of a plan's JSON, such as `benefits.otherTiers.copay`. They are derived from its type, so they grow with it. */
+import type { Plan } from './contract.ts';
+
+type ItemOf<Value> = Value extends readonly (infer Item)[] ? Item : NonNullable<Value>;
+
+/** One member for each property at any depth, with the type of its value, or of its items. A map allows any name. */
+type Entry<Node, Prefix extends string> = Node extends object
+  ? {
+      [Name in keyof Node & string]-?:
+        | { path: `${Prefix}${Name}`; value: ItemOf<Node[Name]> }
+        | Entry<ItemOf<Node[Name]>, `${Prefix}${Name}.`>;
+    }[keyof Node & string]
+  : never;
+
+type PathTo<Wanted, Entries = Entry<Plan, ''>> = Entries extends { path: infer Path; value: infer Value }
+  ? Value extends Wanted
+    ? Path
+    : never
+  : never;
+
+/** The path of any value, object, or list. */
+export type PlanPath = PathTo<unknown>;
+
+export type ObjectPath = PathTo<object>;
+
+export type FieldValue = string | number | boolean;
+
+/** The path of a value, such as `planCostShares.deductible` or `custom.starRating`. */
+export type PlanField = PathTo<FieldValue> | `${PathTo<string>}.keyword` | '_id';
+
+/** What is left of a value after `_source` has chosen some of its paths. */
+export type Selected<Value> = Value extends readonly (infer Item)[]
+  ? Selected<Item>[]
+  : { [Name in keyof Value]?: Selected<Value[Name]> };

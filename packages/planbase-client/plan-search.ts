@@ -1,0 +1,56 @@
+import type { Http, Plan, Schemas } from './contract.ts';
+import { PlanbaseError } from './error.ts';
+import { pickOptions } from './options.ts';
+import type { Selected } from './plan-paths.ts';
+import type { PlanSearchRequest } from './plan-search-request.ts';
+import { type SearchOptions, takeWithAdvice } from './search.ts';
+
+export interface PlanHit<Found = Plan> extends Pick<Schemas['PlanSearchHit'], 'sort' | 'highlight'> {
+  objectId: string;
+  /** The plan as it was when it matched. */
+  plan: Found;
+  /** A write with this revision fails if the plan has changed since. */
+  revision: number;
+  score: number | null;
+  /** In Elasticsearch's shape, by the name or the path of each `nested`. */
+  inner_hits?: Record<string, { hits: Schemas['PlanSearchHits'] }>;
+}
+
+export interface PlanSearchResult<Found = Plan> {
+  hits: PlanHit<Found>[];
+  /** Undefined with `track_total_hits: false`. */
+  total: Schemas['SearchTotal'] | undefined;
+  aggregations: Record<string, AggregationResult>;
+}
+
+/** In Elasticsearch's shape. Inner aggregations and the values of `stats` are further properties. */
+interface AggregationResult extends Record<string, unknown> {
+  value?: number | null;
+  doc_count?: number;
+}
+
+export async function searchPlans(
+  http: Http,
+  request: PlanSearchRequest,
+  options: SearchOptions | undefined,
+): Promise<PlanSearchResult<Selected<Plan>>> {
+  const answer = await http.POST('/v1/elastic/plans/_search', {
+    ...pickOptions(options),
+    body: { ...request },
+  });
+  const {
+    hits,
+    aggregations = {},
+    timed_out,
+    terminated_early,
+    _shards,
+  } = await takeWithAdvice(answer, options);
+  if (timed_out || terminated_early || _shards.successful < _shards.total || _shards.failures?.length)
+    throw new PlanbaseError('unavailable', 'The search is incomplete. Try again, or narrow it.');
+  // The contract leaves the contents of hits and aggregations open.
+  return { hits: hits.hits.map(toHit), total: hits.total, aggregations } as PlanSearchResult;
+}
+
+function toHit({ _index, _id, _version, _score = null, _source = {}, ...others }: Schemas['PlanSearchHit']) {
+  return { ...others, objectId: _id, plan: _source, revision: _version, score: _score };
+}
