@@ -58,6 +58,28 @@ test('opens the plan, and Back returns to the query', async () => {
   expect(await editor.inputValue()).toBe(text);
 });
 
+test('the examples with paths find whole plans, and mark their inner hits', async () => {
+  for (const name of ['by their deductible', 'well baby service', 'physical for $0']) {
+    const response = page.waitForResponse('**/v1/elastic/plans/_search');
+    await page.getByRole('button', { name }).click();
+    expect((await (await response).json()).hits.hits).toMatchObject([{ _id: stored[0] }]);
+  }
+  await page.reload();
+  await page.getByText('Inner hit').waitFor();
+  await page.getByRole('heading', { name: '1 plan', exact: true }).waitFor();
+  expect(await page.locator('.hit code').allInnerTexts()).toEqual([stored[0], `${org}:27283xvx9asdff-504`]);
+  await expectGoodView(page);
+});
+
+test.each([
+  ['the chosen paths', '{"_source":["planCostShares.deductible"]}', '"deductible": 2000'],
+  ['a warning', '{"query":{"wildcard":{"planName":"Oa*"}}}', 'case_insensitive'],
+  ['the place of a mistake', '{"query":{"script":{}}}', '/query/script'],
+])('a search for plans shows %s', async (_, body, text) => {
+  await run(`POST /v1/elastic/plans/_search\n${body}`);
+  await page.getByRole('region', { name: 'Result' }).getByText(text).waitFor();
+});
+
 test.each([
   ['{"query":', 'line 1, column 10'],
   ['{"query":{"script":{}}}', '/query'],

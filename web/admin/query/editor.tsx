@@ -1,8 +1,9 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { hasRequestLine } from '../../../src/lib/kibana-console.ts';
 import { baseUrl, toReason } from '../../api.ts';
-import { withAllRelations } from './all-relations.ts';
 import { toCurl } from './curl.ts';
 import { readSearch } from './read-search.ts';
+import { toRequest } from './routes.ts';
 
 const hint = 'Ctrl+Enter runs JSON, or the Kibana request at the cursor.';
 
@@ -17,7 +18,8 @@ export function Editor(props: {
   const input = useRef<HTMLTextAreaElement>(null);
   const findCursor = () => input.current?.selectionStart ?? 0;
   const copy = async () => {
-    const command = toCurl(baseUrl, withAllRelations(readSearch(text, findCursor())));
+    const { path, body } = toRequest(readSearch(text, findCursor()));
+    const command = toCurl(baseUrl, body, path);
     try {
       await navigator.clipboard.writeText(command);
       setStatus('Copied. Set $TOKEN before you run it.');
@@ -28,9 +30,13 @@ export function Editor(props: {
   return (
     <section aria-label="Request">
       <div class="toolbar">
-        <code>
-          <b>POST</b> /v1/search
-        </code>
+        {hasRequestLine(text) ? (
+          <h2>Request</h2>
+        ) : (
+          <code>
+            <b>POST</b> /v1/search
+          </code>
+        )}
         <button
           type="button"
           class="plain push"

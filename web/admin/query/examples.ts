@@ -4,6 +4,7 @@ import { tree } from '../../../src/es/generated/tree.ts';
 import { listIds } from '../../../src/plan/document/tree.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { pathExamples } from './path-examples.ts';
+import { toPlanSearch } from './routes.ts';
 
 type Clause = { readonly [type: string]: unknown; readonly bool?: { readonly must?: readonly Clause[] } };
 
@@ -50,14 +51,12 @@ export function readExamples(contract: Contract, org?: string): Examples {
   const ofContract = Object.values(ofSample).map(({ summary, value }) => ({
     title: summary,
     clauses: (value.query.bool?.must ?? [value.query]).flatMap(Object.keys).join(' + '),
-    search: value,
+    text: JSON.stringify(value, adapt, 2),
   }));
-  return {
-    sample: JSON.parse(JSON.stringify(sample, adapt)),
-    queries: [...ofContract, ...pathExamples].map(({ title, clauses, search }) => ({
-      title,
-      clauses,
-      text: JSON.stringify(search, adapt, 2),
-    })),
-  };
+  const withPaths = pathExamples.map(({ title, clauses, search }) => ({
+    title,
+    clauses,
+    text: toPlanSearch(JSON.stringify(search, null, 2)),
+  }));
+  return { sample: JSON.parse(JSON.stringify(sample, adapt)), queries: [...ofContract, ...withPaths] };
 }

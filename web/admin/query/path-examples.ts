@@ -1,10 +1,10 @@
 /** Searches that name fields by their paths in a plan's JSON. Each finds the sample plan. */
-import type { Schemas } from '../../api.ts';
+import type { PlanSearchRequest } from '../../../packages/planbase-client/plan-search-request.ts';
 
 interface PathExample {
   readonly title: string;
   readonly clauses: string;
-  readonly search: Schemas['SearchRequest'];
+  readonly search: PlanSearchRequest;
 }
 
 export const pathExamples: readonly PathExample[] = [
@@ -31,8 +31,8 @@ export const pathExamples: readonly PathExample[] = [
           query: {
             bool: {
               must: [
-                { match: { 'linkedService.name': 'physical' } },
-                { term: { 'planserviceCostShares.copay': 0 } },
+                { match: { 'linkedPlanServices.linkedService.name': 'physical' } },
+                { term: { 'linkedPlanServices.planserviceCostShares.copay': 0 } },
               ],
             },
           },

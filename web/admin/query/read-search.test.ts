@@ -11,6 +11,7 @@ test.each([
   ['{}\nmore|', '{}\nmore'],
   ['|# first\nGET /plans/_search?size=3', '{"size":3}'],
   ['POST /v1/search\n{"size":1}|', '{"size":1}'],
+  ['GET v1/elastic/plans/_search?size=3|', 'POST /v1/elastic/plans/_search\n{"size":3}'],
   ['GET _search\n{|\n"size":1}\nGET _search\n{"size":2}', '{\n"size":1}'],
   ['GET _search\n{"size":\n|GET _search\n{"size":2}', '{"size":2}'],
 ])('%j sends %j', (text, body) => {
@@ -19,6 +20,7 @@ test.each([
 
 test.each([
   ['DELETE /v1/plans/a|', 'is not a search'],
+  ['POST /v1/elastic/plans/_count|', 'is not a search'],
   ['GET _search?q=gold|', 'write the search in the body.'],
   ['GET _search\n{"size":|', 'line 1 is not JSON'],
 ])('%j is refused', (text, reason) => {

@@ -1,8 +1,9 @@
 import { hasRequestLine, parseConsole, toSearchBody } from '../../../src/lib/kibana-console.ts';
+import { planSearchPath, toPlanSearch } from './routes.ts';
 
 /**
- * Returns the body of the search that a text means: plain JSON or, as in Kibana, the request at the cursor. Throws the
- * reason if that is no search.
+ * Returns the search that a text means: plain JSON or, as in Kibana, the request at the cursor. Throws the
+ * reason if that is no search. `routes.ts` describes the result.
  */
 export function readSearch(text: string, cursor: number): string {
   if (!hasRequestLine(text)) {
@@ -15,8 +16,13 @@ export function readSearch(text: string, cursor: number): string {
   const request = requests[Math.max(begun - 1, 0)] ?? requests.at(-1);
   if (request === undefined || 'mistake' in request) throw new Error(request?.mistake);
   const { method, path, line } = request;
-  const body = toSearchBody({ ...request, path: path.replace(/^v1\/search\b/, '_search') });
+  const body = toSearchBody({
+    ...request,
+    path: path.replace(/^v1\/(?:search|elastic\/plans\/_search)\b/, '_search'),
+  });
   if (body === undefined)
-    throw new Error(`${method} ${path} (line ${line}) is not a search. Query runs only GET _search.`);
-  return body;
+    throw new Error(
+      `${method} ${path} (line ${line}) is not a search. Query runs only GET _search and POST ${planSearchPath}.`,
+    );
+  return `/${path}`.startsWith(planSearchPath) ? toPlanSearch(body) : body;
 }

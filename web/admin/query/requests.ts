@@ -6,6 +6,7 @@ import { readMe } from '../../session.ts';
 import { withAllRelations } from './all-relations.ts';
 import { type Contract, type Examples, readExamples } from './examples.ts';
 import type { SearchResult } from './hits.ts';
+import { planSearchPath, toRequest } from './routes.ts';
 
 /** Sends the text without parsing it, so that the API judges exactly what a program would send. */
 export async function search(
@@ -21,6 +22,19 @@ export async function search(
   const result = await take(request);
   onAdvice?.(readAdvice((await request).response).advice);
   return result;
+}
+
+/** Sends a search for plans or for objects, as `routes.ts` tells them apart. */
+export async function runSearch(text: string, signal: AbortSignal) {
+  const { path, body } = toRequest(text);
+  if (path === planSearchPath) {
+    const request = client.POST(path, { body: {}, bodySerializer: () => body, signal });
+    const planResult = await take(request);
+    const { advice } = readAdvice((await request).response);
+    return { planResult, advice, hasSelection: /"_source"\s*:/.test(body) };
+  }
+  const advice: string[] = [];
+  return { result: await search(text, signal, (texts) => advice.push(...texts)), advice };
 }
 
 /** Returns undefined if the user has no such plan. */

@@ -1,12 +1,14 @@
+import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { parseQuery } from '../../address/query.ts';
 import type { Loading } from '../../api.ts';
 import { toHref } from '../../navigation/location.ts';
 import { toPlan } from '../console/open-plan.ts';
+import { countPlans, listPlans, type PlanSearchResult } from './found-plans.ts';
 import { countHits, groupHits, type PlanHits, type SearchResult } from './hits.ts';
-import { PlanTree } from './tree.tsx';
+import { ObjectTree, PlanTree } from './tree.tsx';
 
-/** Each tree takes a request. */
+/** In a search for objects, each tree takes a request. */
 const plansAtOnce = 5;
 
 /** An answer of the API. Each one has its own `id`, also if the query was the same. */
@@ -17,23 +19,55 @@ export interface Answer {
   readonly advice?: readonly string[];
 }
 
-export function Result({ of: loading }: { readonly of: Loading<Answer | undefined> }) {
+/** An answer to a search for plans. Its advice also says if it is incomplete. */
+interface PlanAnswer extends Omit<Answer, 'result'> {
+  readonly planResult: PlanSearchResult;
+  /** Whether the search has a `_source`. The chosen paths may not make a tree, so they are shown as JSON. */
+  readonly hasSelection: boolean;
+}
+
+/** What is shown of either kind of answer. */
+interface Shown {
+  readonly json: { readonly aggregations?: unknown };
+  readonly heading: string;
+  readonly tookMs: number;
+  readonly plans: readonly (PlanHits & { readonly content: VNode })[];
+  readonly warnings: readonly string[];
+  readonly matchesNothing: boolean;
+}
+
+const showObjects = ({ result, advice = [] }: Answer): Shown => ({
+  json: result,
+  heading: countHits(result),
+  tookMs: result.tookMs,
+  plans: groupHits(result).map((hits) => ({ ...hits, content: <PlanTree hits={hits} /> })),
+  warnings: result.partial ? [...advice, `Hits may be missing. ${result.reasons?.join(' ') ?? ''}`] : advice,
+  matchesNothing: result.total?.value === 0,
+});
+
+const showPlans = ({ planResult, hasSelection, advice = [] }: PlanAnswer): Shown => ({
+  json: planResult,
+  heading: countPlans(planResult),
+  tookMs: planResult.took,
+  plans: listPlans(planResult).map(({ hit, ...hits }) => ({
+    ...hits,
+    content: hasSelection ? <Json of={hit} /> : <ObjectTree of={hit._source} marks={hits.marks} />,
+  })),
+  warnings: advice,
+  matchesNothing: planResult.hits.total?.value === 0,
+});
+
+export function Result({ of: loading }: { readonly of: Loading<Answer | PlanAnswer | undefined> }) {
   const [format, setFormat] = useState('Tree');
   const { error } = loading;
   const answer = error === undefined ? loading.value : undefined;
-  const plans = answer === undefined ? [] : groupHits(answer.result);
-  const [only] = plans.length === 1 ? plans : [];
+  const shown = answer && ('planResult' in answer ? showPlans(answer) : showObjects(answer));
+  const [only] = shown?.plans.length === 1 ? shown.plans : [];
   return (
     <section aria-label="Result">
       <div class="toolbar">
-        <h2 aria-live="polite">
-          {error !== undefined
-            ? 'The query failed'
-            : answer === undefined
-              ? 'Result'
-              : countHits(answer.result)}
-        </h2>
-        {answer !== undefined && <small>{answer.result.tookMs} ms</small>}
+        <h2 aria-live="polite">{error !== undefined ? 'The query failed' : (shown?.heading ?? 'Result')}</h2>
+        {shown !== undefined && <small>{shown.tookMs} ms</small>}
         <div class="formats push">
           {['Tree', 'JSON'].map((name) => (
             <button key={name} type="button" aria-pressed={name === format} onClick={() => setFormat(name)}>
@@ -49,16 +83,12 @@ export function Result({ of: loading }: { readonly of: Loading<Answer | undefine
             {error}
           </p>
         )}
-        {answer?.advice?.map((text) => (
+        {shown?.warnings.map((text) => (
           <p key={text} role="alert" class="note banner">
             {text}
           </p>
         ))}
-        {answer?.result.partial && (
-          <p class="note banner">Hits may be missing. {answer.result.reasons?.join(' ')}</p>
-        )}
-        {answer !== undefined &&
-          (format === 'Tree' ? <Trees result={answer.result} plans={plans} /> : <Json of={answer.result} />)}
+        {shown !== undefined && (format === 'Tree' ? <Trees of={shown} /> : <Json of={shown.json} />)}
       </div>
       <div class="toolbar">
         {only !== undefined ? (
@@ -75,16 +105,16 @@ export function Result({ of: loading }: { readonly of: Loading<Answer | undefine
 
 const Json = ({ of: value }: { readonly of: unknown }) => <pre>{JSON.stringify(value, null, 2)}</pre>;
 
-function Trees({ result, plans }: { readonly result: SearchResult; readonly plans: readonly PlanHits[] }) {
+function Trees({ of: { json, plans, matchesNothing } }: { readonly of: Shown }) {
   const [shown, setShown] = useState(plansAtOnce);
-  const { aggregations, total } = result;
+  const { aggregations } = json;
   return (
     <>
       {aggregations !== undefined && <Json of={{ aggregations }} />}
-      {total?.value === 0 && <p class="soft">No object matches.</p>}
+      {matchesNothing && <p class="soft">Nothing matches.</p>}
       {plans.slice(0, shown).map((hits) => (
         <div key={hits.planId} class="plan-hits">
-          <PlanTree hits={hits} />
+          {hits.content}
           {plans.length > 1 && (
             <div class="row">
               <PlanLine of={hits} />

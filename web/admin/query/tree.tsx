@@ -31,9 +31,15 @@ export function PlanTree({ hits }: { readonly hits: PlanHits }) {
   );
 }
 
-/** A plan's objects, without a search. */
-export function ObjectTree({ of: plan }: { readonly of: unknown }) {
-  return <ul class="tree">{placeHits(tree, plan, new Map()).roots.map(toItem)}</ul>;
+/** The objects of a plan that is already loaded. */
+export function ObjectTree({
+  of: plan,
+  marks = new Map(),
+}: {
+  readonly of: unknown;
+  readonly marks?: PlanHits['marks'];
+}) {
+  return <ul class="tree">{placeHits(tree, plan, marks).roots.map(toItem)}</ul>;
 }
 
 function toItem(branch: Branch) {

@@ -8,7 +8,7 @@ import { openTabStorage } from '../sheet/tab-storage.ts';
 import { Editor } from './editor.tsx';
 import { ExampleList } from './example-list.tsx';
 import { readSearch } from './read-search.ts';
-import { loadExamples, search } from './requests.ts';
+import { loadExamples, runSearch } from './requests.ts';
 import { Result } from './result.tsx';
 
 let answers = 0;
@@ -41,9 +41,7 @@ export function QueryView({ query }: { readonly query: Query }) {
   useLayoutEffect(() => setMistake(undefined), [query]);
   const answer = useLoaded(async (signal) => {
     if (request === '') return undefined;
-    const advice: string[] = [];
-    const result = await search(request, signal, (texts) => advice.push(...texts));
-    return { result, advice, id: ++answers };
+    return { ...(await runSearch(request, signal)), id: ++answers };
   }, request);
   const send = (body: string, typed?: string) => {
     setMistake(undefined);
