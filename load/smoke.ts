@@ -2,6 +2,7 @@
 import { group } from 'k6';
 import exec from 'k6/execution';
 import type { Options } from 'k6/options';
+import { findCatalogPage } from './lib/catalog.ts';
 import { findByServiceCopay } from './lib/joins.ts';
 import { type Base, createBase, timeouts } from './lib/lifecycle.ts';
 import { kinds, mixedIteration } from './lib/mix.ts';
@@ -27,5 +28,6 @@ export default function (base: Base): void {
 function tryEverything(base: Base): void {
   for (const [name, , iterate] of kinds) group(name, () => iterate(base));
   group('plans by grandchild', findByServiceCopay);
+  group('whole plans', findCatalogPage);
   group('transactions', () => editVariants(base.run, base.plans.length));
 }

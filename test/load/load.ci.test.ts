@@ -39,6 +39,7 @@ test('smoke writes a self-contained report', () => {
     'has_child',
     'has_parent',
     'two_joins',
+    'catalog',
     'transaction',
   ];
   for (const name of names) expect(page).toContain(`<td>${name}</td>`);
