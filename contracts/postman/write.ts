@@ -87,6 +87,13 @@ function toParameter({ name = '', required = false, description = '', example, s
   return { key: name, value, description, ...(!required && { disabled: true }) };
 }
 
+/** Leaves out the media types that are only other names for the first one, such as those that Elastic's clients send. */
+function listMedia({ requestBody }: Operation): [type: string, media: Media][] {
+  const all = Object.entries(requestBody?.content ?? {});
+  const alias = { schema: all[0]?.[1].schema };
+  return all.filter(([, media], index) => index === 0 || !Bun.deepEquals(media, alias));
+}
+
 /** Returns a request for each example of the body. */
 function toItems(path: string, method: string, shared: readonly Value[], operation: Operation): object[] {
   const parameters = [...shared, ...(operation.parameters ?? [])].map(resolve);
@@ -109,7 +116,7 @@ function toItems(path: string, method: string, shared: readonly Value[], operati
   const headers = of('header').map((each) =>
     each.key === 'If-Match' && method !== 'get' ? { ...each, disabled: false } : each,
   );
-  const bodies = Object.entries(operation.requestBody?.content ?? {}).flatMap(([type, media]) => {
+  const bodies = listMedia(operation).flatMap(([type, media]) => {
     const examples = Object.values(
       media.examples ?? { one: { value: media.example ?? exampleOf(media.schema) } },
     );

@@ -41,6 +41,10 @@ test('every request of the collection works, one after the other', async () => {
     // This instance lacks the example market, which has the plan to renew.
     .filter((line) => !line.endsWith('What a 2026 plan becomes in 2027: 422'));
   expect(refused).toEqual([]);
+  const searches = run.executions.filter(({ item }) =>
+    item.name.startsWith('Search plans as in Elasticsearch'),
+  );
+  expect(new Set(searches.map(({ response }) => response?.code))).toEqual(new Set([200]));
   expect(run.executions.length).toBeGreaterThan(30);
   expect((await call('GET', `/v1/plans/maple-silver-${suffix}`)).status).toBe(404);
 });

@@ -107,6 +107,13 @@ test('the examples do what they say', () => {
   expect(readBodies('searchPlans')[0].hits).toContainEqual(
     expect.objectContaining({ objectId: 'maple-silver' }),
   );
+  // A search among several can fail although their response has the status 200.
+  const bundled = ['multiSearch', 'multiSearchPlanIndex']
+    .flatMap(readBodies)
+    .flatMap(({ responses }) => responses);
+  for (const { hits } of [...readBodies('searchPlanIndex'), ...bundled])
+    expect(hits.total.value).toBeGreaterThan(0);
+  for (const { count } of readBodies('countPlanIndex')) expect(count).toBeGreaterThan(0);
   for (const { items } of readBodies('createQuote')) expect(items).not.toEqual([]);
   expect(browser.problems).toEqual([]);
 });

@@ -37,6 +37,11 @@ test('the preselected search finds the plan that patchPlan has changed', async (
   expect(JSON.parse(text).hits).toContainEqual(expect.objectContaining({ objectId: 'maple-silver' }));
 });
 
+test('the preselected search for whole plans finds the changed plan', async () => {
+  const { text } = await (await openOperation(page, 'searchPlanIndex')).execute();
+  expect(JSON.parse(text).hits.hits).toContainEqual(expect.objectContaining({ _id: 'maple-silver' }));
+});
+
 test("a clause's fields of one kind share a line, so that searchPlans has few schemas to resolve", async () => {
   const lines = await page.evaluate<string[]>(
     'Object.keys(ui.specSelectors.specJson().toJS().components.schemas.RangeClause.properties)',

@@ -43,7 +43,8 @@ export function withProblems(contract: ContractDocument): ContractDocument {
     const examples = Object.fromEntries(codes.map((code) => [code, { value: problems[code] }]));
     const content = Object.entries(response.content ?? {}).map(([type, body]) => [
       type,
-      { ...body, examples },
+      // An error in another media type, such as Elasticsearch's, has another shape.
+      type === 'application/problem+json' ? { ...body, examples } : body,
     ]);
     return [name, codes.length === 0 ? response : { ...response, content: Object.fromEntries(content) }];
   });

@@ -49,6 +49,18 @@ function groupSearchFields(contract) {
   }
 }
 
+/**
+ * Elasticsearch's clients label the same body with several media types. Only the first has examples, and for the others,
+ * Swagger UI would make up a body that fails.
+ */
+function hideElasticMediaTypes(contract) {
+  for (const [path, { post }] of Object.entries(contract.paths)) {
+    if (!path.startsWith('/v1/elastic/') || post === undefined) continue;
+    const [first] = Object.entries(post.requestBody.content);
+    post.requestBody.content = Object.fromEntries([first]);
+  }
+}
+
 /** Changes only the copy of the contract that this page shows. */
 const shownContract = () => ({
   statePlugins: {
@@ -58,6 +70,7 @@ const shownContract = () => ({
           tagBySection(contract);
           preselectTourSearch(contract);
           groupSearchFields(contract);
+          hideElasticMediaTypes(contract);
           return update(contract);
         },
       },
