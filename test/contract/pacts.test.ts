@@ -20,7 +20,13 @@ function readPacts(folder: string): Record<string, unknown> {
  * Returns the differences between the HTTP pacts and the contract, one per line. Unknown names are differences, too.
  */
 async function findings(contract: string): Promise<string[]> {
-  const comparator = new Comparator({ oas: parse(contract) });
+  const oas = parse(contract);
+  // In a response, the comparator reads `additionalProperties: true` as false, so these maps could only be empty. An empty
+  // schema means the same as true, and is kept.
+  const { PlanSearchHit, PlanSearchResult } = oas.components.schemas;
+  PlanSearchHit.properties._source.additionalProperties = {};
+  PlanSearchResult.properties.aggregations.additionalProperties = {};
+  const comparator = new Comparator({ oas });
   const found: string[] = [];
   for (const [file, pact] of Object.entries(readPacts(committed))) {
     if (!JSON.stringify(pact).includes('"Synchronous/HTTP"')) continue;
