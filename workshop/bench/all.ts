@@ -5,6 +5,7 @@ import { consumersBench } from './consumers.ts';
 import { countryBench } from './country.ts';
 import { dayBench } from './day.ts';
 import { drugsBench } from './drugs.ts';
+import { elasticBench } from './elastic.ts';
 import { fetchBench } from './fetch.ts';
 import { finderBench } from './finder.ts';
 import { indexingBench } from './indexing.ts';
@@ -21,6 +22,7 @@ export const benches: readonly (Bench | LoneBench)[] = [
   cachedBench,
   dayBench,
   searchBench,
+  elasticBench,
   indexingBench,
   quotesBench,
   finderBench,

@@ -77,7 +77,7 @@ async function send(url: string, headers: object, query?: object | string): Prom
  */
 export async function measureSlice(
   place: Place,
-  { apiPid, ask }: Contender,
+  { apiPid, ask }: Omit<Contender, 'name'>,
   clients: number,
   prepare?: () => Promise<void>,
 ): Promise<Slice> {

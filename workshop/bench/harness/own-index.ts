@@ -22,15 +22,15 @@ export async function openOwnIndex({ elasticsearchUrl, started }: Place, root: s
   started.defer(() => search.close());
   const index = `${search.names.plans}-1`;
   await ensureGeneration(search, { index, store: storeId, shards: 1 });
-  const encode = (plan: Plan) => {
+  const encode = (plan: Plan, revision = '1') => {
     const snapshot = {
       plan: plan.objectId,
-      revision: '1',
+      revision,
       body: JSON.stringify(plan),
       bucket: 0,
       checksum: 0,
     };
-    const step = { action: 'index', index, routing: plan.objectId, version: '1' } as const;
+    const step = { action: 'index', index, routing: plan.objectId, version: revision } as const;
     return encodeSteps(
       planDocuments(snapshot).map(({ id, source }) => ({ ...step, id, source: JSON.stringify(source) })),
     );
@@ -42,8 +42,12 @@ export async function openOwnIndex({ elasticsearchUrl, started }: Place, root: s
       while ((await search.indices.stats({ index }))._all.primaries?.merges?.current) await Bun.sleep(250);
     },
     /** Returns when searches find the plans. */
-    async write(plans: readonly Plan[]) {
-      const results = await sendBulk({ search }, plans.map(encode), true);
+    async write(plans: readonly Plan[], revisions: readonly string[] = []) {
+      const results = await sendBulk(
+        { search },
+        plans.map((plan, at) => encode(plan, revisions[at])),
+        true,
+      );
       const failed = results.find(({ result }) => result !== 'done');
       if (failed !== undefined) throw new Error(`A document was not indexed: ${Bun.inspect(failed)}`);
     },

@@ -1,0 +1,80 @@
+/** The same plans in a store of Planbase and in a plain index, which has one document with nested benefits for each. */
+import { addCopies, defaultCopies } from '../../src/es/copies.ts';
+import { properties } from '../../src/es/generated/mapping.ts';
+import { tree } from '../../src/es/generated/tree.ts';
+import { inGroups } from '../../src/lib/groups.ts';
+import { canonical } from '../../src/lib/json/canonical.ts';
+import { createLogger } from '../../src/lib/log.ts';
+import { listNodes } from '../../src/plan/document/tree.ts';
+import type { Plan } from '../../src/plan/types.ts';
+import { commit } from '../../src/store/commit.ts';
+import { closeStore, openStore, type Store, untilReady } from '../../src/store/connection.ts';
+import { upgradeStore } from '../../src/store/upgrade.ts';
+import type { Place } from './bench.ts';
+import { federal } from './federal-market.ts';
+import { openOwnIndex, storeId } from './harness/own-index.ts';
+import { ownRoot } from './harness/processes.ts';
+import { listNamedPlans } from './named-plans.ts';
+
+export const namePrefix = 'elastic';
+export const plainIndex = 'plain';
+
+const plansPerBulk = 100;
+const deadlineMs = 60_000;
+
+/** The plain index maps only what the searches read, so that it fills quickly. */
+const { planName, planType, issuer, metalLevel, deductible, code, copay } = properties;
+const mappings = {
+  dynamic: false,
+  properties: {
+    planName,
+    planType,
+    issuer,
+    metalLevel,
+    planCostShares: { properties: { deductible } },
+    benefits: { type: 'nested', properties: { code, copay } },
+  },
+} as const;
+
+/** Creates both, and returns a function that fills them up to a number of plans, with one replica each. */
+export async function openCatalog(place: Place): Promise<(size: number) => Promise<void>> {
+  const { search, index, write } = await openOwnIndex(place, ownRoot, namePrefix);
+  const store = openStore(place.redisUrl, createLogger('bench', 'silent'), search.names);
+  place.started.defer(() => closeStore(store));
+  await untilReady(store.redis, deadlineMs);
+  await upgradeStore(store);
+  await store.redis.hset(search.names.state, { store: storeId, live: index });
+  await search.indices.create({ index: plainIndex, mappings });
+  const both = [index, plainIndex];
+
+  async function add(plans: readonly Plan[]): Promise<void> {
+    await write(plans, await Promise.all(plans.map((plan) => create(store, plan))));
+    const operations = plans.flatMap((plan) => [{ index: { _id: plan.objectId } }, plan]);
+    const { errors } = await search.bulk({ index: plainIndex, operations, refresh: true });
+    if (errors) throw new Error('The plain index has rejected a plan.');
+  }
+
+  let filled = 0;
+  return async (size) => {
+    // On the same two nodes, both sides run the code that Java has compiled there.
+    const settings = { number_of_replicas: 0, 'routing.allocation.exclude._name': 'es03' };
+    await search.indices.putSettings({ index: both, settings });
+    for (const bulks of inGroups(inGroups(listNamedPlans().slice(filled, size), plansPerBulk), 3))
+      await Promise.all(bulks.map((bulk) => add(bulk.map((make) => make(federal.benefits)))));
+    filled = size;
+    while ((await search.indices.stats({ index: both }))._all.primaries?.merges?.current)
+      await Bun.sleep(250);
+    for (const each of both) while (!(await addCopies(search, each, defaultCopies))) await Bun.sleep(1_000);
+    await search.indices.refresh({ index: both });
+  };
+}
+
+/** Stores a plan, and returns its revision. */
+async function create(store: Store, plan: Plan): Promise<string> {
+  const { objectId, _org: org } = plan;
+  const document = { org, objects: listNodes(tree, plan).map(({ id }) => id), body: canonical(plan) };
+  const write = { plan: objectId, caller: { org, all: false }, actor: 'bench', trace: '' };
+  const answer = await commit(store, { operation: 'create', ...write, ...document }, deadlineMs);
+  if (answer.outcome !== 'committed') throw new Error(`${objectId} was not stored: ${answer.outcome}`);
+  return answer.revision;
+}

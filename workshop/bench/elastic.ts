@@ -1,0 +1,142 @@
+/**
+ * What a search through `/v1/elastic` costs beside the same one in a plain index. Both have a replica, and each search has
+ * a bound that no cache has seen. The catalog grows from one size to the next, so the sizes share their indexing.
+ */
+import { ExplainedError } from '../../src/lib/explained-error.ts';
+import { table } from '../../src/lib/terminal/print.ts';
+import type { Bench, Place } from './bench.ts';
+import { namePrefix, openCatalog, plainIndex } from './elastic-catalog.ts';
+import { type PlanSearch, planSearches } from './elastic-searches.ts';
+import { federal } from './federal-market.ts';
+import { ownRoot, startRole } from './harness/processes.ts';
+import { median } from './harness/statistics.ts';
+import { measureSlice, pickCopay, type Slice } from './search-sides.ts';
+
+/** Until Java has compiled Elasticsearch's code, a search costs two to three times as much. A round has 14 searches. */
+const warmUpRounds = 800;
+const maxWarmUpMs = 90_000;
+
+interface Side {
+  readonly name: string;
+  readonly apiPid?: number;
+  send(body: object): Promise<string>;
+}
+
+export const elasticBench: Bench = {
+  name: 'elastic',
+  about:
+    'searches through /v1/elastic in 4,000 and 22,059 plans, beside a plain index. PLANBASE_BENCH_SIZES can list other sizes',
+  minutes: 9,
+  parts: ['redis', 'issuer', 'es01', 'es02', 'es03'],
+  async run(place) {
+    const sizes = readSizes(place);
+    const fillTo = await openCatalog(place);
+    const sides = [openPlain(place), await startSide(place, 'Planbase', [])];
+    const preload = ['--preload', './workshop/bench/servers/without-tokens.ts'];
+    const withoutTokens = await startSide(place, 'without tokens', preload);
+    const listSides = ({ usesTokens }: PlanSearch) => (usesTokens ? [...sides, withoutTokens] : sides);
+    const reports: string[] = [];
+    for (const size of sizes) {
+      console.log(`Indexing up to ${size} plans …`);
+      await fillTo(size);
+      if (size === sizes[0]) await warmUp(listSides);
+      const rows = [
+        [`${size} plans`, 'time ms', 'of the row above', 'range', 'CPU ms', 'API', 'Redis', 'Elasticsearch'],
+      ];
+      for (const search of planSearches) {
+        await requireSameResults(search, listSides(search));
+        rows.push([search.name], ...(await measure(place, search, listSides(search))));
+      }
+      reports.push(table(rows));
+      if (size !== sizes.at(-1)) console.log(reports.at(-1));
+    }
+    return reports.join('\n\n');
+  },
+};
+
+function readSizes({ devEnv }: Place): number[] {
+  const sizes = devEnv['PLANBASE_BENCH_SIZES']?.split(',').map(Number) ?? [4_000, federal.plans];
+  if (sizes.every((size) => Number.isInteger(size) && size >= 500 && size <= federal.plans))
+    return sizes.toSorted((one, other) => one - other);
+  throw new ExplainedError(
+    `PLANBASE_BENCH_SIZES must list numbers from 500 to ${federal.plans}, such as 1000,4000.`,
+  );
+}
+
+/** It takes the nodes in turn, as Elasticsearch's client does. */
+function openPlain({ env, elasticsearchUrl }: Place): Side {
+  const nodes = (env['ELASTICSEARCH_URLS'] ?? elasticsearchUrl).split(',');
+  let sentCount = 0;
+  return {
+    name: 'plain index',
+    send: (body) => post(`${nodes[sentCount++ % nodes.length]}/${plainIndex}/_search`, body),
+  };
+}
+
+async function startSide(place: Place, name: string, bunOptions: readonly string[]): Promise<Side> {
+  const env = { ...place.env, NAME_PREFIX: namePrefix };
+  const { url, pid } = await startRole({ ...place, env }, 'api', ownRoot, bunOptions);
+  const headers = { authorization: `Bearer ${place.token}` };
+  return { name, apiPid: pid, send: (body) => post(`${url}/v1/elastic/plans/_search`, body, headers) };
+}
+
+async function post(url: string, body: object, headers = {}): Promise<string> {
+  const response = await fetch(url, {
+    method: 'POST',
+    headers: { ...headers, 'content-type': 'application/json', 'accept-encoding': 'identity' },
+    body: JSON.stringify(body),
+  });
+  const text = await response.text();
+  if (!response.ok) throw new Error(`${url} answered ${response.status}: ${text}`);
+  return text;
+}
+
+async function warmUp(listSides: (search: PlanSearch) => readonly Side[]): Promise<void> {
+  console.log('Warming up …');
+  const endsMs = performance.now() + maxWarmUpMs;
+  for (let round = 0; round < warmUpRounds && performance.now() < endsMs; round++)
+    for (const search of planSearches)
+      await Promise.all(listSides(search).map(({ send }) => send(search.toBody(pickCopay()))));
+}
+
+/** The sides order equal hits differently, so this compares totals, aggregations, and each hit's first sort value. */
+async function requireSameResults({ name, toBody }: PlanSearch, sides: readonly Side[]): Promise<void> {
+  const results = await Promise.all(
+    sides.map(async ({ send }) => {
+      const { hits, aggregations } = JSON.parse(await send(toBody(50)));
+      const values = hits.hits.map(({ sort }: { sort?: unknown[] }) => sort?.[0]);
+      return { total: hits.total.value, aggregations, values };
+    }),
+  );
+  if (results.some((result) => result.total === 0 || !Bun.deepEquals(result, results[0])))
+    throw new Error(`The results of "${name}" are empty or differ: ${JSON.stringify(results)}`);
+}
+
+/** Returns a row for each side. Each figure is the median of its own turns, so the parts need not add up. */
+async function measure(place: Place, { toBody }: PlanSearch, sides: readonly Side[]): Promise<string[][]> {
+  const contenders = sides.map((side) => {
+    const slices: Slice[] = [];
+    return { ...side, slices, ask: (bound: number) => side.send(toBody(bound)) };
+  });
+  // The first turn only fills the caches.
+  for (let turn = -1; turn < place.slices; turn++) {
+    for (const contender of turn % 2 === 0 ? contenders : contenders.toReversed()) {
+      const slice = await measureSlice(place, contender, 1);
+      if (turn >= 0) contender.slices.push(slice);
+    }
+  }
+  return contenders.map(({ name, slices }, at) => {
+    const toMs = (part: keyof Slice) => (median(slices.map((slice) => slice[part])) / 1_000).toFixed(2);
+    const cpu = (['cpuUs', 'apiUs', 'redisUs', 'elasticsearchUs'] as const).map(toMs);
+    return [`  ${name}`, toMs('tookUs'), ...describeRatios(slices, contenders[at - 1]?.slices), ...cpu];
+  });
+}
+
+function describeRatios(slices: readonly Slice[], baseline: readonly Slice[] | undefined): string[] {
+  if (baseline === undefined) return ['', ''];
+  const ratios = slices.map(({ tookUs }, turn) => tookUs / (baseline[turn]?.tookUs ?? Number.NaN));
+  return [
+    median(ratios).toFixed(2),
+    `${Math.min(...ratios).toFixed(2)} to ${Math.max(...ratios).toFixed(2)}`,
+  ];
+}
