@@ -17,9 +17,9 @@ const plans = Array.from({ length: 60 }, (_, at) => ({
 }));
 const { joining: withDocuments, withPlanHits } = await openIndex(plans, 2);
 
-async function find(search, body, changes = {}) {
+async function find(search, body) {
   const compilation = new Compilation({ all: true });
-  const request = { ...compileSearch(compilation, body, timeoutMs, true), ...changes };
+  const request = compileSearch(compilation, body, timeoutMs, true);
   const { hits } = await searchDocuments(search, request, undefined, signal);
   const { sort = [], _source: source } = body;
   const options = { sorts: sort.length, source, inner: compilation.inner, hasOrgs: true };
@@ -88,9 +88,8 @@ test.each([
   ['with highlights', { query: { match: { planName: 'gold' } }, highlight: { fields: { planName: {} } } }],
   ['with inner hits', { query: { has_child: { ...hasCostShare.has_child, inner_hits: {} } } }],
 ])('a search %s has the same hits from planHit', async (_, body) => {
-  expect(await find(withPlanHits, body, { needsOnlyPlanHits: true })).toEqual(
-    await find(withDocuments, body),
-  );
+  expect(compileSearch(new Compilation({ all: true }), body, timeoutMs, true).needsOnlyPlanHits).toBe(true);
+  expect(await find(withPlanHits, body)).toEqual(await find(withDocuments, body));
 });
 
 test.each(['objectId', '-planName', 'relevance'])('a list by %s is the same from planHit', async (order) => {

@@ -77,11 +77,11 @@ export function compileSearch(
 
 /** Whether every hit is sure to be a plan, of which the search needs only the fields that `sendForPlanHits` returns. */
 function needsOnlyPlanHits(
-  { inner, hitRelations }: Compilation,
-  { query = { match_all: {} }, highlight, _source }: Schemas['SearchRequest'],
+  { hitRelations }: Compilation,
+  { query = { match_all: {} }, _source }: Schemas['SearchRequest'],
 ): boolean {
   const hasLongTexts = listNamedSource(_source).some((field) => longTexts.includes(field));
-  if (highlight !== undefined || inner.size > 0 || hasLongTexts) return false;
+  if (hasLongTexts) return false;
   const relations = intersect(hitRelations, listPossible(query, tree.relation));
   return relations.every((relation) => relation === tree.relation);
 }
