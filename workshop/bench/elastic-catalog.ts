@@ -59,6 +59,11 @@ export async function openCatalog(place: Place): Promise<(size: number) => Promi
     // On the same two nodes, both sides run the code that Java has compiled there.
     const settings = { number_of_replicas: 0, 'routing.allocation.exclude._name': 'es03' };
     await search.indices.putSettings({ index: both, settings });
+    await search.cluster.health({
+      wait_for_events: 'languid',
+      wait_for_no_relocating_shards: true,
+      timeout: '100s',
+    });
     for (const bulks of inGroups(inGroups(listNamedPlans().slice(filled, size), plansPerBulk), 3))
       await Promise.all(bulks.map((bulk) => add(bulk.map((make) => make(federal.benefits)))));
     filled = size;
