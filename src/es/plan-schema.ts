@@ -54,13 +54,3 @@ export function listUnannotated({ relation, fields, children }: TreeNode): [stri
   const annotated = [...fields, ...children.map(({ property }) => property)];
   return [...(propertiesByRelation.get(relation) ?? [])].filter(([name]) => !annotated.includes(name));
 }
-
-const listUnsearchable = (node: TreeNode): string[] => [
-  ...listUnannotated(node).flatMap(([name]) => (name === 'attributes' ? [] : [name])),
-  ...node.children.flatMap((child) =>
-    listUnsearchable(child.node).map((path) => `${child.property}.${path}`),
-  ),
-];
-
-/** The paths of the properties that are stored, but that `POST /v1/search` cannot search. */
-export const unsearchablePaths: readonly string[] = listUnsearchable(tree);

@@ -62,9 +62,13 @@ test.each(['asc', 'desc'])(
 
 const { search } = await openCatalog(({ plan }) => [
   plan('ash', {
+    attributes: { fee: '4.50' },
     custom: { mixed: 1, stars: [4, 'n/a'], team: 'north', on: '2026-08-14', remark: 'Two legal reviews' },
   }),
-  plan('elm', { custom: { mixed: '7', stars: 5, team: 'south', on: '1969-12-31', filing: 'TAM-27-100' } }),
+  plan('elm', {
+    attributes: { fee: '7' },
+    custom: { mixed: '7', stars: 5, team: 'south', on: '1969-12-31', filing: 'TAM-27-100' },
+  }),
 ]);
 
 test.each([
@@ -75,6 +79,8 @@ test.each([
   [{ match: { 'custom.on': '2026-08-14' } }, ['ash']],
   [{ match: { 'custom.mixed': 7 } }, ['elm']],
   [{ multi_match: { query: 'sou', type: 'bool_prefix', fields: ['planName', 'custom.team^2'] } }, ['elm']],
+  [{ term: { 'attributes.fee': 4.5 } }, ['ash']],
+  [{ terms: { 'attributes.fee': [4.5, '7'] } }, ['ash', 'elm']],
   [{ wildcard: { 'custom.filing': 'TAM-2?-*' } }, ['elm']],
   [{ term: { 'custom.team': { value: 'NORTH', case_insensitive: true } } }, ['ash']],
   [{ range: { 'custom.on': { lt: 'now-10y/d' } } }, ['elm']],

@@ -14,6 +14,19 @@ const withInnerHits = (inner_hits) => ({
 
 test.each([
   [{ size: 101 }, '/size', 'search_after'],
+  [
+    { query: { prefix: { issuer: { value: 'a'.repeat(256), case_insensitive: true } } } },
+    '/query/prefix/issuer',
+    'to ignore case',
+  ],
+  [
+    facet({
+      terms: { field: 'state', order: { all: 'asc' } },
+      aggs: { all: { stats: { field: 'planYear' } } },
+    }),
+    `${facetAt}/terms/order`,
+    'For stats',
+  ],
   [{ from: 10_000 }, '/from', 'search_after'],
   [texas, '/term', 'put it in query'],
   [{ query: { term: { state: '' } } }, '/query/term/state', 'must not be empty'],

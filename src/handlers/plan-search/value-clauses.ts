@@ -1,5 +1,3 @@
-/** The clauses that compare whole values, or a pattern with single words. */
-import { ignoresCase } from '../../es/lists/labels.ts';
 import { isObject, type Json, type JsonObject } from '../../lib/json/value.ts';
 import { member } from '../search/compilation.ts';
 import { toValue } from '../search/spellings.ts';
@@ -62,11 +60,6 @@ function withOneValue(
       case_insensitive = false,
       ...others
     } = readOptions(translation, operand, field.at, supported, harmless);
-    if (case_insensitive === true && typeof value === 'string' && !ignoresCase(value))
-      translation.fault(
-        member(field.at, 'case_insensitive'),
-        'is too costly for this value; shorten it, or leave this out',
-      );
     const options = {
       ...others,
       ...(value !== undefined && { value: toValue(value, field.type) }),

@@ -95,17 +95,18 @@ export function compileEntryLeaf(
 ): Query {
   const [written = ''] = listFields(clause);
   const { entry = '', type, isPart } = resolvePath(written);
-  const { kind, options } = readClause(clause);
-  if (!isPart && kind !== 'range') {
+  const { kind } = readClause(clause);
+  const operand = readOperand(clause);
+  const comparesNumbers =
+    compilation.isPlanSearch && operand.values.some((value) => typeof value === 'number');
+  // Only attributes are no parts. Their texts are in a field of their own, for which the clause is already compiled.
+  if (!isPart && kind !== 'range' && !comparesNumbers) {
     compilation.entries.push({ ...place, entry });
     return compiled;
   }
-  const operand = kind === 'exists' ? options : Object.values(options)[0];
-  const { value, query, gt, gte, lt, lte, boost } =
-    typeof operand === 'object' && !Array.isArray(operand) ? operand : Object({ value: operand });
+  // The schema has accepted the name in this kind.
   const comparison = comparisons[kind as EntryKind]({
-    values: [value, query, gt, gte, lt, lte].flatMap((each) => each ?? []),
-    boost: readBoost({ boost }),
+    ...operand,
     hasWords: type === 'text',
     on: (field) => renameFields(compiled, () => toEntryField(field)),
   });
@@ -117,5 +118,15 @@ export function compileEntryLeaf(
   compilation.newestFields.add(written);
   compilation.entries.push({ ...place, entry, scale: comparison.scale });
   const named = { bool: { must: [comparison.query], filter: [hasName(entry)] } };
-  return inNested(entriesPath, named, chooseScoreMode(named));
+  const query = inNested(entriesPath, named, chooseScoreMode(named));
+  // Beside numbers, a list may have texts.
+  return !isPart && kind === 'terms' ? { constant_score: { filter: anyOf([query, compiled]) } } : query;
+}
+
+/** An operand is a value, a list of values, or an object with options. */
+function readOperand(clause: Clause): Pick<Leaf, 'values' | 'boost'> {
+  const operand = clause.exists ?? Object.values(readClause(clause).options)[0];
+  if (typeof operand !== 'object' || Array.isArray(operand)) return { values: [operand].flat(), boost: {} };
+  const values = ['value', 'query', 'gt', 'gte', 'lt', 'lte'].flatMap((name) => operand[name] ?? []);
+  return { values, boost: readBoost(operand) };
 }
