@@ -17,7 +17,13 @@ export const expectedSince: Record<string, Record<string, (difference: Differenc
     'a search gets advice on a part that can have no effect': ({ request, at, before }) =>
       request === 'POST /v1/search' && at === '/headers/search-advice' && before === undefined,
   },
-  '7ae2c6ea': {},
+  '7ae2c6ea': {
+    'inner hits have their scores': ({ at, before }) => /\/innerHits\/.*\/score$/.test(at) && before === null,
+    'a search names only the omitted relations that could match': ({ at, after }) =>
+      at === '/headers/omitted-relations' && after === undefined,
+    'a search gets advice where children pass for plans, and better remedies': ({ at, after }) =>
+      at === '/headers/search-advice' && after !== undefined,
+  },
 };
 
 /** Releases that miss a client's write after these requests. Today's code must miss none. */
