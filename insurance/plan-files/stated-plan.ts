@@ -92,9 +92,22 @@ function mergeValues(
   );
   const all = [...benefits, ...missing].sort((a, b) => ((a.code ?? '') < (b.code ?? '') ? -1 : 1));
   const whole = { ...plan, benefits: all };
-  const merged = mergePlans(replaced ?? whole, stored, whole).plan;
+  const merged = keepCustomOfRecoded(mergePlans(replaced ?? whole, stored, whole).plan, stored);
   const planCostShares = { ...merged.planCostShares, copay: findCopayAfter(stored, merged) };
   return { plan: { ...merged, planCostShares }, missing: missing.map(({ name }) => name) };
+}
+
+/** A benefit that keeps its name is the same one under a new code, but the merge matches benefits only by their codes. */
+function keepCustomOfRecoded(merged: Plan, { benefits: before = [] }: Plan): Plan {
+  const { benefits: after = [] } = merged;
+  const recoded = before.filter(({ code, custom }) => custom && !after.some((each) => each.code === code));
+  if (recoded.length === 0) return merged;
+  const benefits = after.map((benefit) => {
+    const isNew = !before.some(({ code }) => code === benefit.code);
+    const custom = isNew && recoded.find(({ name }) => name === benefit.name)?.custom;
+    return custom ? { ...benefit, custom } : benefit;
+  });
+  return { ...merged, benefits };
 }
 
 /** Treats a deductible above the out-of-pocket maximum as unreadable. A plan needs one, so there is then no plan. */

@@ -87,6 +87,10 @@ function findSuccessors(before: Plan, after: Plan | undefined): Map<CustomChild,
   const earlierIds = new Set(earlier.map(({ objectId }) => objectId));
   const added = later.filter(({ objectId }) => !earlierIds.has(objectId));
   const byId = new Map(later.map((child) => [child.objectId, child]));
-  const byKey = new Map(added.map((child) => [toKey(child), child]));
-  return new Map(earlier.map((child) => [child, byId.get(child.objectId) ?? byKey.get(toKey(child))]));
+  const byKey = new Map<string, CustomChild[]>(added.map((child) => [toKey(child), []]));
+  for (const child of added) byKey.get(toKey(child))?.push(child);
+  // Each new child succeeds only one of several with the same name.
+  return new Map(
+    earlier.map((child) => [child, byId.get(child.objectId) ?? byKey.get(toKey(child))?.shift()]),
+  );
 }

@@ -221,6 +221,8 @@ describe('without a token', async () => {
     for (const tag of [etag, created.headers.get('etag'), '*'])
       expect((await visit(path, { 'if-none-match': tag })).status).toBe(200);
     expect((await visit(path, { 'if-match': etag })).status).toBe(412);
+    // The typed client takes a tag's digits for the revision.
+    expect((await send('PUT', path, shown, { 'if-match': etag.replaceAll(/[a-z-]/g, '') })).status).toBe(412);
     expect((await send('PUT', path, shown, { 'if-match': etag })).status).toBe(412);
     expect(await (await send('GET', path, undefined, { 'if-none-match': etag })).json()).toEqual(plan);
   });
