@@ -75,6 +75,8 @@ describe('every regular expression takes linear time', () => {
       'src/es/reading/phrase.ts in compile',
       // It takes only the contract's patterns, which the validators have, too.
       'src/handlers/search/impossible-values.ts in allows',
+      // The validator of the compiler's input has the same pattern.
+      'src/handlers/search/resolve-path.ts in no function',
       'src/routes/generated/validators.js in regex',
     ]);
   });

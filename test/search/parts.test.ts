@@ -62,11 +62,11 @@ test.each(['asc', 'desc'])(
 
 const { search } = await openCatalog(({ plan }) => [
   plan('ash', {
-    attributes: { fee: '4.50' },
+    attributes: { fee: '4.50', tier: 'gold' },
     custom: { mixed: 1, stars: [4, 'n/a'], team: 'north', on: '2026-08-14', remark: 'Two legal reviews' },
   }),
   plan('elm', {
-    attributes: { fee: '7' },
+    attributes: { fee: '7', Tier: 'gold' },
     custom: { mixed: '7', stars: 5, team: 'south', on: '1969-12-31', filing: 'TAM-27-100' },
   }),
 ]);
@@ -81,6 +81,8 @@ test.each([
   [{ multi_match: { query: 'sou', type: 'bool_prefix', fields: ['planName', 'custom.team^2'] } }, ['elm']],
   [{ term: { 'attributes.fee': 4.5 } }, ['ash']],
   [{ terms: { 'attributes.fee': [4.5, '7'] } }, ['ash', 'elm']],
+  [{ match_phrase_prefix: { 'custom.on': '2026-08' } }, ['ash']],
+  [{ match: { 'attributes.Tier': 'GOLD' } }, ['elm']],
   [{ wildcard: { 'custom.filing': 'TAM-2?-*' } }, ['elm']],
   [{ term: { 'custom.team': { value: 'NORTH', case_insensitive: true } } }, ['ash']],
   [{ range: { 'custom.on': { lt: 'now-10y/d' } } }, ['elm']],

@@ -86,11 +86,18 @@ export const matchPattern: SearchField = (words, field) => {
 
 export const matchUnfinishedWords: SearchField = (words, field) => {
   const clauses = listUnfinished(words, field, matchWords);
-  return words.operator === 'and' ? allOf(clauses) : anyOf(clauses);
+  return orBeginning(words.operator === 'and' ? allOf(clauses) : anyOf(clauses), words, field);
 };
 
 export const matchUnfinishedPhrase: SearchField = (words, field) =>
-  allOf(listUnfinished(words, field, matchPhrase));
+  orBeginning(allOf(listUnfinished(words, field, matchPhrase)), words, field);
+
+/** The numbers and dates in a custom field have no words, so they match if they begin with the whole text. */
+function orBeginning(clause: JsonObject, words: Words, field: SearchedField): JsonObject {
+  const value = String(words.query);
+  const mayBeNumber = field.type === 'any' && field.comparedAs === 'words' && /^[\d.-]+$/.test(value);
+  return mayBeNumber ? bestOf([clause, toLeaf('prefix', words, field, { value })]) : clause;
+}
 
 /** The index has the parts of "x-ray" as words, but "2,500" and "O'Brien" each as one. */
 const indexedWord = /\p{N}[\p{L}\p{N},]*|\p{L}[\p{L}\p{M}\p{N}'’]*/gu;

@@ -62,7 +62,10 @@ export async function findExisting(
   const found = await readCurrent(reader.context.store, reader.caller, matched, 0);
   const existing = new Set(matched.filter((_, index) => found[index] !== undefined));
   const replaced = matched.filter((each) => !existing.has(each));
-  await forEachEarlier(reader, replaced, (each) => existing.add(each));
+  await forEachEarlier(reader, replaced, (each, body) => {
+    reader.budget.add('plans', Buffer.byteLength(body));
+    existing.add(each);
+  });
   return existing;
 }
 

@@ -48,7 +48,7 @@ export async function writeResult(
   // The list of hits goes before the two braces that close the outline.
   const start = `${outline.slice(0, -2)},"hits":[`;
   const end = aggregations === undefined ? ']}}' : `]},"aggregations":${JSON.stringify(aggregations)}}`;
-  reader.budget.add('text', end.length);
+  reader.budget.add('text', Buffer.byteLength(end));
   return {
     parts: [start, ...withCommas(hits), end],
     warnings: [...omissions.map(({ reason }) => reason), ...warnings],

@@ -15,7 +15,7 @@ import { type Compilation, member } from './compilation.ts';
 import { chooseScoreMode, inNested, renameFields } from './compiled-leaves.ts';
 import { listFields } from './fields.ts';
 import { type Clause, type LeafKind, readClause } from './kinds.ts';
-import { readBoost } from './leaves.ts';
+import { compileExists, readBoost } from './leaves.ts';
 import { resolvePath } from './resolve-path.ts';
 
 /** A clause on a name, and its operand. */
@@ -102,7 +102,11 @@ export function compileEntryLeaf(
   // Only attributes are no parts. Their texts are in a field of their own, for which the clause is already compiled.
   if (!isPart && kind !== 'range' && !comparesNumbers) {
     compilation.entries.push({ ...place, entry });
-    return compiled;
+    // Ignoring the case of an attribute's text would also ignore that of the name in front of it.
+    const filter = [compileExists({ field: written })];
+    return compilation.isPlanSearch && operand.ignoresCase
+      ? { bool: { must: [compiled], filter } }
+      : compiled;
   }
   // The schema has accepted the name in this kind.
   const comparison = comparisons[kind as EntryKind]({
@@ -124,9 +128,9 @@ export function compileEntryLeaf(
 }
 
 /** An operand is a value, a list of values, or an object with options. */
-function readOperand(clause: Clause): Pick<Leaf, 'values' | 'boost'> {
+function readOperand(clause: Clause): Pick<Leaf, 'values' | 'boost'> & { readonly ignoresCase?: boolean } {
   const operand = clause.exists ?? Object.values(readClause(clause).options)[0];
   if (typeof operand !== 'object' || Array.isArray(operand)) return { values: [operand].flat(), boost: {} };
   const values = ['value', 'query', 'gt', 'gte', 'lt', 'lte'].flatMap((name) => operand[name] ?? []);
-  return { values, boost: readBoost(operand) };
+  return { values, boost: readBoost(operand), ignoresCase: operand.case_insensitive };
 }

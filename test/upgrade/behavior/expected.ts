@@ -18,6 +18,8 @@ export const expectedSince: Record<string, Record<string, (difference: Differenc
       request === 'POST /v1/search' && at === '/headers/search-advice' && before === undefined,
   },
   '7ae2c6ea': {
+    'a boost around a join counts': ({ at, sent }) =>
+      at.startsWith('/body/hits/') && hasIgnoredBoost(JSON.parse(sent ?? '{}')),
     'inner hits have their scores': ({ at, before }) => /\/innerHits\/.*\/score$/.test(at) && before === null,
     'a search names only the omitted relations that could match': ({ at, after }) =>
       at === '/headers/omitted-relations' && after === undefined,
@@ -28,3 +30,10 @@ export const expectedSince: Record<string, Record<string, (difference: Differenc
 
 /** Releases that miss a client's write after these requests. Today's code must miss none. */
 export const missesWritesAfter: Record<string, RegExp> = { '6a2ec5f1': /^GET \/v1\/markets\/\w+\/\d+$/ };
+
+/** Whether a search has a boost on or around a join that scores or counts the joined objects. */
+function hasIgnoredBoost(part): boolean {
+  if (!(part instanceof Object)) return false;
+  const hasJoin = /"score_mode":"(?!none)|"score":true|_children"/.test(JSON.stringify(part));
+  return hasJoin && (part.boost !== undefined || Object.values(part).some(hasIgnoredBoost));
+}
