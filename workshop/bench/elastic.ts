@@ -45,7 +45,10 @@ export const elasticBench: Bench = {
       ];
       for (const search of planSearches) {
         await requireSameResults(search, listSides(search));
-        rows.push([search.name], ...(await measure(place, search, listSides(search))));
+        rows.push(
+          [search.name, ...Array<string>(7).fill('')],
+          ...(await measure(place, search, listSides(search))),
+        );
       }
       reports.push(table(rows));
       if (size !== sizes.at(-1)) console.log(reports.at(-1));
