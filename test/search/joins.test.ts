@@ -9,6 +9,7 @@ import { findPlans } from '../../src/es/lists/plans.ts';
 import { searchDocuments } from '../../src/es/search-documents.ts';
 import { Compilation } from '../../src/handlers/search/compilation.ts';
 import { compileSearch } from '../../src/handlers/search/request.ts';
+import { toAggregationResults } from '../../src/handlers/search/results.ts';
 import { disconnected } from '../../src/lib/in-turns.ts';
 import { makeRandom } from '../../workshop/chaos/random.ts';
 import { openIndex, timeoutMs } from './open-index.ts';
@@ -81,7 +82,8 @@ test(`${searches} random searches have the same results with and without the cop
     const request = compile(body, random.pick([{ all: true }, { org, all: false }]));
     const client = random.pick([mixed.copying, mixed.rewriting]);
     const [found, expected] = await Promise.all([find(client, request), find(mixed.joining, request)]);
-    expect(found, JSON.stringify(body)).toEqual(expected);
+    const read = (each) => ({ ...each, aggregations: toAggregationResults(body.aggs, each.aggregations) });
+    expect(read(found), JSON.stringify(body)).toEqual(read(expected));
     if (found.hits.hits.length > 0) sent.push(JSON.stringify(useCopies(request)));
   }
   for (const part of ['"field":"benefitCopies.', '"benefitCopies","query"', 'reverse_nested', '"children"'])

@@ -1,4 +1,5 @@
-/** Replaces joins to benefits by steps into their copies. Names and results stay the same, and any other join stays. */
+/** Replaces joins to benefits by steps into their copies. Results stay the same, and any other join stays. */
+
 import type { estypes } from '@elastic/elasticsearch';
 import type { FieldValue } from '../../plan/document/tree.ts';
 import type { Aggregation, Query } from '../client.ts';
@@ -7,6 +8,7 @@ import { mapValues } from '../map-leaves.ts';
 import { copiedRelation, copiesPath, findCopy, toCopyFilter } from './benefit-copies.ts';
 import { isPlainJoin, readOrg } from './read-clauses.ts';
 import { replaceJoins } from './rewrite.ts';
+import { movedPart, visiblePart } from './step-names.ts';
 
 /** The organization to which the search restricts its plans, if any. */
 type Org = FieldValue | undefined;
@@ -36,10 +38,18 @@ function rewriteAggregation(aggregation: Aggregation, org: Org): Aggregation {
 function onPlans(aggregation: Aggregation, org: Org): Aggregation | undefined {
   const { children, aggs } = aggregation;
   if (children?.type === copiedRelation)
-    return withInner({ nested: { path: copiesPath } }, aggs, onCopies, org);
+    return skipIdleSteps(withInner({ nested: { path: copiesPath } }, aggs, onCopies, org));
   return readAggregation(aggregation).reads === 'join'
     ? undefined
     : withInner(aggregation, aggs, onPlans, org);
+}
+
+/** Leaves out the hidden steps that let every copy through, because each would still collect them all. */
+function skipIdleSteps(step: Aggregation | undefined): Aggregation | undefined {
+  const visible = step?.aggs?.[visiblePart];
+  const moved = visible?.aggs?.[movedPart];
+  if (moved === undefined || !visible?.filter?.match_all) return step;
+  return { ...step, aggs: moved.filter?.match_all ? (moved.aggs ?? {}) : { [movedPart]: moved } };
 }
 
 /** Returns an aggregation of benefits as one of their copies; undefined if it needs more than those have. */

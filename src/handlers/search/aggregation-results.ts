@@ -1,10 +1,11 @@
 import { fromKey, readDateMs } from '../../es/entries.ts';
+import { movedPart, visiblePart } from '../../es/joins/step-names.ts';
 import { Failure } from '../../lib/failure.ts';
 import { defaultPercents, type findSingleValued } from './aggregations.ts';
 import { type Schemas, searchBounds } from './compilation.ts';
 import { readsEntries } from './entry-aggregations.ts';
 import { readType, toIndexed } from './fields.ts';
-import { movedPart, toSentName, visiblePart } from './hidden-steps.ts';
+import { toSentName } from './hidden-steps.ts';
 import { type GivenAggregation as Given, readAggregation } from './kinds.ts';
 
 /** A search at `/v1/search` never gets the properties that the contract lacks. */

@@ -1,20 +1,13 @@
 /** Wraps an aggregation in the steps that lead to its values. Results do not show these steps. */
+
 import type { Aggregation } from '../../es/client.ts';
+import { movedPart, visiblePart } from '../../es/joins/step-names.ts';
 import { findOwnAmount } from '../../es/own-amounts.ts';
 import type { Compilation } from './compilation.ts';
 import { enterEntries } from './entry-aggregations.ts';
 import type { GivenAggregation } from './kinds.ts';
 import { type AggregationPlace, findTarget, listHiddenSteps, readField } from './path-aggregations.ts';
 import { findPath } from './resolve-path.ts';
-
-/**
- * The name of the aggregation within `children` and `parent` that has only visible documents. Results are read from
- * there.
- */
-export const visiblePart = 'visible';
-
-/** The name of an aggregation within a step toward its path, or if that is a join, within its `visiblePart`. */
-export const movedPart = 'moved';
 
 /** Returns an aggregation's name for Elasticsearch, which puts it beside a bucket's own `key` and `doc_count`. */
 export const toSentName = (name: string): string => `named_${name}`;

@@ -1,10 +1,11 @@
 import type { Aggregation } from '../../es/client.ts';
 import { toKey } from '../../es/entries.ts';
+import { movedPart } from '../../es/joins/step-names.ts';
 import { type Compilation, member, type Schemas } from './compilation.ts';
 import { toDate, toDay, toIso } from './days.ts';
 import { readsEntries } from './entry-aggregations.ts';
 import { readType, toIndexed } from './fields.ts';
-import { movedPart, toSentName } from './hidden-steps.ts';
+import { toSentName } from './hidden-steps.ts';
 import type { TermsInput } from './input.ts';
 import { checkNumber } from './leaves.ts';
 
