@@ -1,9 +1,9 @@
-import { withoutValues } from './without-values.ts';
 import { errors } from '@elastic/elasticsearch';
 import type { BulkItems, BulkMeter } from '../metrics/bulk.ts';
 import { describeDenial, securityError } from './access-errors.ts';
 import type { Search } from './client.ts';
 import { IndexNotFoundError, missingIndex } from './index-not-found.ts';
+import { withoutValues } from './without-values.ts';
 
 /**
  * One step of a bulk: a document with an external version (decimal digits), a delete with one, or a document that is
