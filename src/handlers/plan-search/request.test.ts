@@ -27,6 +27,14 @@ test.each([
     `${facetAt}/terms/order`,
     'For stats',
   ],
+  [
+    facet({
+      terms: { field: 'state', order: { all: 'asc' } },
+      aggs: { all: { cardinality: { field: 'issuer' } } },
+    }),
+    `${facetAt}/terms/order`,
+    'too much memory',
+  ],
   [{ from: 10_000 }, '/from', 'search_after'],
   [texas, '/term', 'put it in query'],
   [{ query: { term: { state: '' } } }, '/query/term/state', 'must not be empty'],

@@ -76,8 +76,14 @@ function toMetricOrder(
     path += `>${movedPart}`;
   }
   const { stats, avg, min, max, sum, value_count, cardinality } = metric ?? {};
-  const fitting = statistic === undefined ? (avg ?? min ?? max ?? sum ?? value_count ?? cardinality) : stats;
-  if (fitting === undefined)
+  const fitting = statistic === undefined ? (avg ?? min ?? max ?? sum ?? value_count) : stats;
+  // The ordering metric is calculated for every value of the field, so its samples would escape the limit on buckets.
+  if (cardinality !== undefined)
+    compilation.fault(
+      member(at, 'order'),
+      'cannot be a cardinality, which takes too much memory; sort the buckets in your program',
+    );
+  else if (fitting === undefined)
     compilation.fault(
       member(at, 'order'),
       'must be _count, _key, or a metric of the same objects directly in its aggs. For stats, add its value, such as .avg',
