@@ -187,7 +187,7 @@ test('the new child and the new property have paths', async () => {
 test('joins with the new child are rewritten, and have the same results', async () => {
   const options = ['--path-ignore-patterns=none', '--timeout=240000', '--test-name-pattern=random searches'];
   const result = await tree.run(process.execPath, 'test', ...options, './test/search/joins.test.ts');
-  expect(result).toMatchObject({ code: 0, output: expect.stringContaining('1 pass') });
+  expect(result).toMatchObject({ code: 0, output: expect.stringContaining('2 pass') });
 });
 
 test('a copy of the plan has a child of its own', async () => {
