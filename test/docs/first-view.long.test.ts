@@ -41,7 +41,7 @@ async function readAll(selector: string): Promise<string[]> {
   return page.locator(selector).allTextContents();
 }
 
-const storeSections = ['plans', 'history', 'bulk', 'sign-in', 'operations'];
+const storeSections = ['plans', 'history', 'bulk', 'elastic', 'sign-in', 'operations'];
 
 test('Swagger UI begins with the store, and ends with insurance', async () => {
   await open(`${api}/docs`);
