@@ -349,8 +349,21 @@ const events = {
   'a failover': failOver,
 };
 
+/**
+ * Returns the premiums of the first quote that is answered. A process that was frozen while it waited for Redis takes
+ * that connection for dead, and answers 503 until it has a new one.
+ */
+async function readFirstPremiums(post: () => Promise<Response>): Promise<number[]> {
+  let response: Response;
+  await until('a quote is answered', waitMs, async () => {
+    response = await post();
+    return response.status !== 503;
+  });
+  return (await response.json()).items.map(({ premium }) => premium);
+}
+
 test('quotes are right after a gap in the stream', async () => {
-  const { create, change, premiums } = await openOrg();
+  const { create, change, post, premiums } = await openOrg();
   const [first, second] = [await create(500), await create(600)];
   expect(await premiums()).toEqual([500, 600]);
   await skipChanges(async () => {
@@ -358,13 +371,13 @@ test('quotes are right after a gap in the stream', async () => {
     for (const price of [510, 520]) await change(first, price);
     await change(second, 620);
   });
-  expect(await premiums()).toEqual([520, 620]);
+  expect(await readFirstPremiums(post)).toEqual([520, 620]);
   await skipAnHour();
   await skipChanges(async () => {
     for (const price of [530, 540]) await change(first, price);
     await change(second, 640);
   });
-  expect(await premiums()).toEqual([540, 640]);
+  expect(await readFirstPremiums(post)).toEqual([540, 640]);
 });
 
 test('a restore takes back the prices of a county that nobody has used for an hour', async () => {
