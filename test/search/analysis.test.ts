@@ -16,6 +16,7 @@ const names = [
   'Yew 3,400ded',
   'Rx 15,45,100 Plus',
   'Max $125,751 or 751,000',
+  'Pine $6,300,80%',
 ];
 const { plan, headers } = await makeOrg();
 await createPlans(
@@ -31,6 +32,7 @@ test.each([
   ['5000', 'Fir 20,5000'],
   ['125,751', 'Max $125,751 or 751,000'],
   ['750,751,752', 'Areas 750,751,752 North'],
+  ['6300', 'Pine $6,300,80%'],
   ['15,45,100', 'Rx 15,45,100 Plus'],
 ])('"%s" lists only %s', async (q, planName) => {
   const answer = await call('GET', `/v1/plans?${new URLSearchParams({ q })}`, { headers });
