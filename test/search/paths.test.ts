@@ -139,6 +139,7 @@ test('a hit has the new fields only if _source names them, and never the copied 
   for (const _source of [undefined, true, { excludes: ['state'] }, { includes: [], excludes: ['state'] }])
     expect((await findFirst({ query, _source })).source).toEqual(usual);
   expect((await findFirst({ query, _source: Object.keys(added) })).source).toEqual(added);
+  expect((await findFirst({ query, _source: { includes: [], excludes: [] } })).source ?? {}).toEqual({});
   const sorted = await findFirst({ sort: ['planCostShares.copay'] });
   expect(sorted.source).toEqual({
     ...object('elm', 'plan'),

@@ -227,5 +227,5 @@ function toSelection(wanted: Exclude<Schemas['SearchSource'], false> | undefined
   // `Array.isArray` does not narrow a list that is read-only.
   const { includes, excludes } = wanted as Selection;
   // Libraries send an empty `includes` when they only exclude.
-  return includes?.length === 0 && excludes !== undefined ? { excludes } : { includes, excludes };
+  return includes?.length === 0 && excludes?.length ? { excludes } : { includes, excludes };
 }
