@@ -37,3 +37,11 @@ test.each([
   const isSlow = (count) => measureSearch(toRequest(Array(count).fill({ nested })), 1).isSlow;
   expect({ few: isSlow(3), many: isSlow(40) }).toEqual({ few: false, many: true });
 });
+
+test('an undefined property does not hide the kind of a clause or an aggregation', () => {
+  const toRequest = (first) => ({
+    query: { ...first, bool: { must: [{ ...first, wildcard: { name: '*a??' } }] } },
+    aggs: { codes: { ...first, terms: { field: 'code', size: 1_000 } } },
+  });
+  expect(measureSearch(toRequest({ range: undefined }), 1)).toEqual(measureSearch(toRequest({}), 1));
+});

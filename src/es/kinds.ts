@@ -2,7 +2,9 @@
  * Every kind of clause and aggregation that Planbase sends to Elasticsearch. In tests, the API fails a search with any
  * other kind. Once a kind is added here, the type check names each table that must decide about it.
  */
+
 import type { estypes } from '@elastic/elasticsearch';
+import { findFirstKey } from '../lib/first-key.ts';
 import type { Aggregation, Query } from './client.ts';
 import { mapBool } from './joins/read-clauses.ts';
 
@@ -59,15 +61,15 @@ export function applyTable<Context, Result>(
   clause: Query,
   context: Context,
 ): Result | undefined {
-  const [kind = '', options] = Object.entries(clause)[0] ?? [];
+  const kind = findFirstKey(clause);
   // The type of each table pairs a kind with its options.
-  return table[kind]?.(options as never, context);
+  return table[kind]?.(Reflect.get(clause, kind) as never, context);
 }
 
 /** Replaces the clauses directly within one. Returns undefined for a kind that contains none. */
 export function mapInner(clause: Query, replace: Replace): Query | undefined {
   const options = applyTable<Replace, object | undefined>(compounds, clause, replace);
-  return options && { [`${Object.keys(clause)[0]}`]: options };
+  return options && { [findFirstKey(clause)]: options };
 }
 
 /** Returns the clauses directly within one. */
@@ -120,8 +122,9 @@ export const aggregationKinds: Readonly<Record<string, AggregationTraits>> = {
 } satisfies { [Kind in keyof Aggregation]?: AggregationTraits };
 
 /** Returns an aggregation's kind, options, and traits. Other programs may send kinds that Planbase does not know. */
-export function readAggregation({ aggs: _, meta: _meta, ...own }: Aggregation) {
-  const [kind = '', options = {}] = Object.entries(own)[0] ?? [];
+export function readAggregation({ aggs: _, aggregations: _inner, meta: _meta, ...own }: Aggregation) {
+  const kind = findFirstKey(own);
+  const options: object = Reflect.get(own, kind) ?? {};
   const field = 'field' in options ? String(options.field) : undefined;
   return { kind, options, field, ...(aggregationKinds[kind] ?? single) };
 }

@@ -101,7 +101,7 @@ const measureDepth = (relation: string) => findRoute(tree.relation, relation).do
 export function listFields(clause: object): string[] {
   const fieldsIn = findTraits(clause)?.fieldsIn;
   if (fieldsIn === undefined) return [];
-  const [options] = Object.values(clause);
+  const options = Object.values(clause).find((each) => each !== undefined);
   return fieldsIn === 'key' ? Object.keys(options) : [options[fieldsIn] ?? []].flat();
 }
 

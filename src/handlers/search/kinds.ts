@@ -2,6 +2,7 @@
  * The kinds of clauses and aggregations. A pass that decides by kind reads these tables, or has a `switch` that covers
  * every kind. So a kind that the contract gains fails to compile at each place that must know it.
  */
+import { findFirstKey } from '../../lib/first-key.ts';
 import type { components } from '../../routes/generated/types.ts';
 
 type Schemas = components['schemas'];
@@ -41,16 +42,15 @@ const leafKinds = {
 
 export type LeafKind = keyof typeof leafKinds;
 
-const traitsByKind = new Map<string | undefined, LeafTraits>(Object.entries(leafKinds));
+const traitsByKind = new Map<string, LeafTraits>(Object.entries(leafKinds));
 
 /** Returns the traits of a leaf, either of a request or compiled; undefined for any other clause. */
-export const findTraits = (clause: object): LeafTraits | undefined =>
-  traitsByKind.get(Object.keys(clause)[0]);
+export const findTraits = (clause: object): LeafTraits | undefined => traitsByKind.get(findFirstKey(clause));
 
 export function readClause(clause: Clause): ByKind<Clause> {
-  const [kind, options] = Object.entries(clause)[0] ?? [];
+  const kind = findFirstKey(clause);
   // The contract's schema: a clause has exactly one member.
-  return { kind, options } as ByKind<Clause>;
+  return { kind, options: Reflect.get(clause, kind) } as ByKind<Clause>;
 }
 
 type AggregationKind = Exclude<keyof GivenAggregation, 'aggs'>;
