@@ -61,12 +61,13 @@ test('with a short timeoutMs, a silent stream is an outage only once a heartbeat
 });
 
 test.each([
-  { heartbeats: 'every second', gapMs: 1_000, pauseMs: 3_000 },
-  { heartbeats: 'every five seconds', gapMs: 5_000, pauseMs: 10_000 },
-  { heartbeats: 'that arrive together', gapMs: 0, pauseMs: 30_000 },
+  { heartbeats: 'every second', gapsMs: [1_000, 1_000, 1_000], pauseMs: 3_000 },
+  { heartbeats: 'every five seconds', gapsMs: [5_000, 5_000, 5_000], pauseMs: 10_000 },
+  { heartbeats: 'of which one was late', gapsMs: [5_000, 9_000, 1_000], pauseMs: 18_000 },
+  { heartbeats: 'that arrive together', gapsMs: [0, 0, 0], pauseMs: 30_000 },
 ])(
   'after heartbeats $heartbeats, a timeoutMs of 3000 allows a pause of $pauseMs',
-  async ({ gapMs, pauseMs }) => {
+  async ({ gapsMs, pauseMs }) => {
     jest.useFakeTimers();
     using _ = { [Symbol.dispose]: () => jest.useRealTimers() };
     async function pass(durationMs: number) {
@@ -81,7 +82,7 @@ test.each([
     });
     const feed = follow(open([events(readable)]).planbase, { timeoutMs: 3_000, onOutage });
     const ended = failure(Array.fromAsync(feed));
-    for (const position of [1, 2, 3]) {
+    for (const [position, gapMs] of gapsMs.entries()) {
       await pass(gapMs);
       await server.write(Buffer.from(`: heartbeat\nid: ${position}\n\n`));
     }

@@ -3,10 +3,15 @@ const maxPauseMs = 30_000;
 /** Half of the least `FEED_HEARTBEAT_MS`. */
 const minWaitMs = 50;
 
-/** How long one connection to the change feed may be silent: twice as long as its last heartbeat took to arrive. */
+/** How long one connection to the change feed may be silent. */
 export class HeartbeatPause {
-  allowedMs = maxPauseMs;
+  #longestGapMs = 0;
   #lastArrivalMs = performance.now();
+
+  /** Twice the longest time that a heartbeat took. The last one would not do, because it is short after a late one. */
+  get allowedMs(): number {
+    return this.#longestGapMs === 0 ? maxPauseMs : Math.min(2 * this.#longestGapMs, maxPauseMs);
+  }
 
   /** @param askedMs when the reader began to wait for this event, by `performance.now()` */
   noteEvent(isHeartbeat: boolean, askedMs: number): void {
@@ -14,7 +19,7 @@ export class HeartbeatPause {
     // An event that is there at once may have arrived long ago, while the program was busy. Measuring from it would
     // make the heartbeats seem more frequent than they are.
     if (nowMs - askedMs < minWaitMs) return;
-    if (isHeartbeat) this.allowedMs = Math.min(2 * (nowMs - this.#lastArrivalMs), maxPauseMs);
+    if (isHeartbeat) this.#longestGapMs = Math.max(nowMs - this.#lastArrivalMs, this.#longestGapMs);
     this.#lastArrivalMs = nowMs;
   }
 }
