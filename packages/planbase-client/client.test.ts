@@ -230,17 +230,22 @@ test('update refuses an edit that only returns a part of a plan', async () => {
   const update = (edit) =>
     open([stored(1, { benefits: [{ copay: 5 }] }), stored(2)]).planbase.plans.update('a', edit);
   await expect(update(() => ({ planName: 'Gold' }))).rejects.toThrow('return a whole plan');
+  await expect(update(() => ({ custom: { stars: 4 } }))).rejects.toThrow('return a whole plan');
   expect((await update((plan) => plan.benefits.pop())).plan).toEqual({ benefits: [] });
   expect((await update((plan) => Object.assign(plan.benefits[0], { copay: 5 }))).revision).toBe(2);
 });
 
-test.each([[[]], [[undefined]], [new Set()], [{ changed: 0 }], [{ objectId: 'a', lowered: [] }]])(
-  'update accepts an edit that changes nothing, and returns %j',
-  async (report) => {
-    const { plans } = open([stored(1, { objectId: 'a' }), stored(1)]).planbase;
-    expect(await plans.update('a', () => report)).toEqual({ plan: { objectId: 'a' }, revision: 1 });
-  },
-);
+test.each([
+  [[]],
+  [[undefined]],
+  [new Set()],
+  [{ changed: 0, custom: 0 }],
+  [{ custom: [] }],
+  [{ objectId: 'a', lowered: [] }],
+])('update accepts an edit that changes nothing, and returns %j', async (report) => {
+  const { plans } = open([stored(1, { objectId: 'a' }), stored(1)]).planbase;
+  expect(await plans.update('a', () => report)).toEqual({ plan: { objectId: 'a' }, revision: 1 });
+});
 
 test('a list yields a plan once, and none for an empty list of IDs', async () => {
   const [a, b] = [{ objectId: 'a' }, { objectId: 'b' }];

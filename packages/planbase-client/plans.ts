@@ -58,11 +58,15 @@ const isObject = (value: unknown): value is object => typeof value === 'object' 
 const contains = (whole: unknown, part: object): boolean =>
   whole === part || (isObject(whole) && Object.values(whole).some((value) => contains(value, part)));
 
+/** Programs from before plans had `custom` may use that name in a report. */
+const isPatchProperty = (name: string, value: unknown): boolean =>
+  name === 'custom' ? isObject(value) && !Array.isArray(value) : planProperties.includes(name);
+
 /** Unlike a list or a report, a patch has another value for one of a plan's properties. */
 const looksLikePatch = (returned: object, plan: Readonly<Record<string, unknown>>): boolean =>
   !contains(plan, returned) &&
   Object.entries(returned).some(
-    ([name, value]) => planProperties.includes(name) && JSON.stringify(value) !== JSON.stringify(plan[name]),
+    ([name, value]) => isPatchProperty(name, value) && JSON.stringify(value) !== JSON.stringify(plan[name]),
   );
 
 /** Returns the plan to store. */
