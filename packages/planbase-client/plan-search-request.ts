@@ -70,7 +70,6 @@ export interface PlanQuery {
   simple_query_string?: QueryString;
   bool?: Bool;
   dis_max?: Boosted & { queries: readonly PlanQuery[] };
-  constant_score?: Boosted & { filter: PlanQuery };
   nested?: Nested;
 }
 
