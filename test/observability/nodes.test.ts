@@ -1,5 +1,6 @@
 import { expect, test } from 'bun:test';
 import { atEnd } from '../support/at-end.ts';
+import { send } from '../support/indices.ts';
 import { waitMs } from '../support/own-planbase.ts';
 import { readPipeline } from '../support/pipeline.ts';
 import { elasticsearch, until } from '../support/planbase.ts';
@@ -23,7 +24,7 @@ test(
     });
     expect(found.elasticsearch).toEqual({
       nodes: [
-        { address: new URL(elasticsearch).host, name: 'es01', isUp: true },
+        { address: new URL(elasticsearch).host, name: (await send('GET', '/')).name, isUp: true },
         { address: closed, isUp: false, reason: expect.stringContaining('connect') },
         { address: frozen, isUp: false, reason: 'Request timed out' },
       ],
