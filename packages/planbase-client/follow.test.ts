@@ -63,7 +63,7 @@ test('with a short timeoutMs, a silent stream is an outage only once a heartbeat
 test.each([
   { heartbeats: 'every second', gapsMs: [1_000, 1_000, 1_000], pauseMs: 3_000 },
   { heartbeats: 'every five seconds', gapsMs: [5_000, 5_000, 5_000], pauseMs: 10_000 },
-  { heartbeats: 'of which one was late', gapsMs: [5_000, 9_000, 1_000], pauseMs: 18_000 },
+  { heartbeats: 'of which one was late', gapsMs: [5_000, 9_000, 1_000, 5_000], pauseMs: 18_000 },
   { heartbeats: 'that arrive together', gapsMs: [0, 0, 0], pauseMs: 30_000 },
 ])(
   'after heartbeats $heartbeats, a timeoutMs of 3000 allows a pause of $pauseMs',
