@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test } from 'bun:test';
 import { blockWrites } from '../crash-points/provocations.ts';
 import { readDefinition, send } from '../support/indices.ts';
 import { scrape } from '../support/metrics.ts';
+import { testWithOwnNodes } from '../support/own-nodes.ts';
 import { startPlanbase, waitMs } from '../support/own-planbase.ts';
 import { control, until } from '../support/planbase.ts';
 import { isStopped } from '../support/role.ts';
@@ -113,31 +114,34 @@ test('a small backlog does not drop the replicas that a new index has just been 
   await release();
 });
 
-test('the index is replaced, and no plan is lost, if its node is lost during the backlog', async () => {
-  const { live, plans } = await makeBacklog();
-  await planbase.replace('search-consumer', dropping);
-  // Not the node that the tests use.
-  const node = 'es03';
-  await send('PUT', `/${live}/_settings`, { 'index.routing.allocation.require._name': node });
-  await until(`only ${node} has the index`, waitMs, async () => {
-    const shards = (await send('GET', `/_cat/shards/${live}?format=json`)) as { node: string }[];
-    return shards.every((shard) => shard.node === node);
-  });
-  await control.stop(node);
-  try {
-    // The first list that succeeds counts.
-    const list = `/v1/plans?${plans.map(({ objectId }) => `objectId=${objectId}`).join('&')}`;
-    let listed: unknown;
-    await until('a list succeeds', waitMs, async () => {
-      const response = await planbase.request('GET', list);
-      listed = (await response.json()).items;
-      return response.status !== 503;
+testWithOwnNodes(
+  'the index is replaced, and no plan is lost, if its node is lost during the backlog',
+  async () => {
+    const { live, plans } = await makeBacklog();
+    await planbase.replace('search-consumer', dropping);
+    // Not the node that the tests use.
+    const node = 'es03';
+    await send('PUT', `/${live}/_settings`, { 'index.routing.allocation.require._name': node });
+    await until(`only ${node} has the index`, waitMs, async () => {
+      const shards = (await send('GET', `/_cat/shards/${live}?format=json`)) as { node: string }[];
+      return shards.every((shard) => shard.node === node);
     });
-    expect(listed).toHaveLength(backlog);
-    expect(await planbase.index()).not.toBe(live);
-    await planbase.expectProjected(plans);
-    await untilReplicas(1);
-  } finally {
-    await control.start(node);
-  }
-});
+    await control.stop(node);
+    try {
+      // The first list that succeeds counts.
+      const list = `/v1/plans?${plans.map(({ objectId }) => `objectId=${objectId}`).join('&')}`;
+      let listed: unknown;
+      await until('a list succeeds', waitMs, async () => {
+        const response = await planbase.request('GET', list);
+        listed = (await response.json()).items;
+        return response.status !== 503;
+      });
+      expect(listed).toHaveLength(backlog);
+      expect(await planbase.index()).not.toBe(live);
+      await planbase.expectProjected(plans);
+      await untilReplicas(1);
+    } finally {
+      await control.start(node);
+    }
+  },
+);

@@ -1,4 +1,5 @@
-import { afterEach, expect, test } from 'bun:test';
+import { afterEach, expect } from 'bun:test';
+import { testWithOwnNodes } from '../support/own-nodes.ts';
 import { startPlanbase, waitMs } from '../support/own-planbase.ts';
 import { control, elasticsearch, until } from '../support/planbase.ts';
 import type { Plan } from '../support/plans.ts';
@@ -26,28 +27,31 @@ async function untilGreen(): Promise<void> {
   });
 }
 
-test('writes continue while a node of Elasticsearch is frozen, and become searchable without it', async () => {
-  const master = (await (await fetch(`${elasticsearch}/_cat/master?h=node`)).text()).trim();
-  const plans: Plan[] = [];
-  const write = async () => plans.push(...(await planbase.createNew(1)));
-  // The tests themselves use the first node.
-  const node = nodes.slice(1).find((each) => each !== master) ?? '';
-  await write();
-  await planbase.expectProjected(plans);
-  await untilGreen();
-  await control.kill(node, 'SIGSTOP');
-  frozen = node;
-  const frozenAtMs = Date.now();
-  // Bulks wait for the copies on the node until the others have removed it from the cluster.
-  for (let i = 0; i < 40; i++, await Bun.sleep(everyMs)) await write();
-  await planbase.untilAtRest();
-  const gapMs = Date.now() - frozenAtMs;
-  await control.kill(node, 'SIGCONT');
-  frozen = undefined;
-  // Until it knows that the others have removed it, the node answers from its old copies.
-  await untilGreen();
-  await write();
-  await planbase.expectProjected(plans);
-  expect(await planbase.deadLetters()).toEqual([]);
-  console.log(`all writes were searchable ${(gapMs / 1_000).toFixed(1)} s after the node was frozen`);
-});
+testWithOwnNodes(
+  'writes continue while a node of Elasticsearch is frozen, and become searchable without it',
+  async () => {
+    const master = (await (await fetch(`${elasticsearch}/_cat/master?h=node`)).text()).trim();
+    const plans: Plan[] = [];
+    const write = async () => plans.push(...(await planbase.createNew(1)));
+    // The tests themselves use the first node.
+    const node = nodes.slice(1).find((each) => each !== master) ?? '';
+    await write();
+    await planbase.expectProjected(plans);
+    await untilGreen();
+    await control.kill(node, 'SIGSTOP');
+    frozen = node;
+    const frozenAtMs = Date.now();
+    // Bulks wait for the copies on the node until the others have removed it from the cluster.
+    for (let i = 0; i < 40; i++, await Bun.sleep(everyMs)) await write();
+    await planbase.untilAtRest();
+    const gapMs = Date.now() - frozenAtMs;
+    await control.kill(node, 'SIGCONT');
+    frozen = undefined;
+    // Until it knows that the others have removed it, the node answers from its old copies.
+    await untilGreen();
+    await write();
+    await planbase.expectProjected(plans);
+    expect(await planbase.deadLetters()).toEqual([]);
+    console.log(`all writes were searchable ${(gapMs / 1_000).toFixed(1)} s after the node was frozen`);
+  },
+);

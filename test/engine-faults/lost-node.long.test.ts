@@ -1,6 +1,7 @@
-import { afterEach, beforeEach, expect, test } from 'bun:test';
+import { afterEach, beforeEach, expect } from 'bun:test';
 import { startRebuild, untilEnded } from '../rebuild/rebuilds.ts';
 import { readDefinition, send } from '../support/indices.ts';
+import { testWithOwnNodes } from '../support/own-nodes.ts';
 import { startPlanbase, waitMs } from '../support/own-planbase.ts';
 import { control, until } from '../support/planbase.ts';
 
@@ -28,7 +29,7 @@ async function lose(index: string): Promise<void> {
   await control.stop(node);
 }
 
-test('a rebuild begins again if a node with a part of the new index is lost', async () => {
+testWithOwnNodes('a rebuild begins again if a node with a part of the new index is lost', async () => {
   const rebuild = await startRebuild(planbase);
   await planbase.launch('search-consumer', { FAILPOINT: 'kill after rebuild.begin' }).exited;
   await lose(rebuild.generation);
@@ -44,7 +45,7 @@ test('a rebuild begins again if a node with a part of the new index is lost', as
   });
 });
 
-test('a live index that has no copies yet is replaced if its node is lost', async () => {
+testWithOwnNodes('a live index that has no copies yet is replaced if its node is lost', async () => {
   const live = await planbase.index();
   const { _meta: label } = (await readDefinition(live)).mappings;
   await send('PUT', `/${live}/_mapping`, { _meta: { ...label, isFilling: true } });

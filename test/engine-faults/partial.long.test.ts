@@ -1,6 +1,7 @@
-import { afterAll, expect, test } from 'bun:test';
+import { afterAll, expect } from 'bun:test';
 import { type SearchResult, searchWith } from '../search/world.ts';
 import { send } from '../support/indices.ts';
+import { testWithOwnNodes } from '../support/own-nodes.ts';
 import { control, elasticsearch, token, until } from '../support/planbase.ts';
 
 const bearer = await token();
@@ -16,7 +17,7 @@ afterAll(async () => {
   });
 });
 
-test('a missing shard makes the result partial', async () => {
+testWithOwnNodes('a missing shard makes the result partial', async () => {
   await send('PUT', `/${index}/_settings`, { 'index.number_of_replicas': 0 });
   // Elasticsearch may move shards now. A moving shard has two nodes.
   await send(

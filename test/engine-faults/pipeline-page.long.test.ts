@@ -2,6 +2,7 @@ import { afterAll, expect, setDefaultTimeout, test } from 'bun:test';
 import { startBrowser } from '../docs/browser.ts';
 import { signIn } from '../explorer/page.ts';
 import { expectGoodView } from '../support/good-view.ts';
+import { ownsNodes, testWithOwnNodes } from '../support/own-nodes.ts';
 import { waitMs } from '../support/own-planbase.ts';
 import { api, authorize, call, control, instance, until } from '../support/planbase.ts';
 
@@ -56,11 +57,15 @@ test.each([
   ['RabbitMQ is unavailable', ['rabbitmq']],
   ['No search consumer is connected', ['search-consumer-1', 'search-consumer-2']],
   ['The history consumer is not storing revisions', ['history-consumer']],
-  ['Elasticsearch is down', [...instance.nodes]],
 ])('says "%s" while %j are stopped, and recovers', expectStopped);
 
-test.skipIf(instance.nodes.length < 3)('names one node that is stopped, and recovers', () =>
-  expectStopped('Elasticsearch node es03 is down', ['es03']),
+testWithOwnNodes('says that Elasticsearch is down while all nodes are stopped, and recovers', () =>
+  expectStopped('Elasticsearch is down', [...instance.nodes]),
+);
+
+test.if(ownsNodes && instance.nodes.length === 3)(
+  'names one of three own nodes that is stopped, and recovers',
+  () => expectStopped('Elasticsearch node es03 is down', ['es03']),
 );
 
 test.each([
