@@ -3,7 +3,7 @@ import { expect, test } from 'bun:test';
 import { readdirSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { tryConnect } from '../../local/control.ts';
-import { toEndpoints } from '../../local/endpoints.ts';
+import { testElasticsearchVariable, toEndpoints } from '../../local/endpoints.ts';
 import { nodeCountVariable, openInstance } from '../../local/instance.ts';
 import { InstanceInUseError } from '../../local/start.ts';
 import { stopInstance } from '../../local/stop.ts';
@@ -11,7 +11,14 @@ import { readSnippets } from '../clients/snippets.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { type Example, readExamples, readProgram, runExamples, toPattern } from './examples.ts';
 
-const env = { ...process.env, INSURANCE: 'off', PLANBASE_INSTANCE: 'test', [nodeCountVariable]: '1' };
+const env = {
+  ...process.env,
+  INSURANCE: 'off',
+  PLANBASE_INSTANCE: 'test',
+  [nodeCountVariable]: '1',
+  // As for a reader, the node is its own. Nothing would remove its indices from another cluster.
+  [testElasticsearchVariable]: '',
+};
 const instance = openInstance('test', env);
 const url = `http://127.0.0.1:${instance.ports.api}`;
 
