@@ -3,7 +3,7 @@ import { closeStore } from '../../src/store/connection.ts';
 import { storeDeadLetter } from '../../src/store/dead-letters.ts';
 import { expectGoodView } from '../support/good-view.ts';
 import { admin } from '../support/pipeline.ts';
-import { api, call, instance } from '../support/planbase.ts';
+import { api, call } from '../support/planbase.ts';
 import { openInstanceStore } from '../support/store.ts';
 import { openExamples, signIn } from './page.ts';
 
@@ -28,7 +28,10 @@ test("a released link leads to the pipeline, and the login's defaults open it", 
   await page.getByRole('textbox', { name: 'Organization' }).fill(org);
   await press('Sign in');
   await page.getByRole('link', { name: 'Pipeline' }).click();
-  for (const node of instance.nodes) await page.getByText(`${node} Up`).waitFor();
+  for (const url of process.env['ELASTICSEARCH_URLS'].split(',')) {
+    const { name } = await (await fetch(url)).json();
+    await page.getByText(`${name} Up`).waitFor();
+  }
 });
 
 test('follows a test write, and deletes its plan', async () => {

@@ -9,7 +9,7 @@ import { Names } from '../../src/names.ts';
 import { atEnd, makeFolder } from '../support/at-end.ts';
 import { runCommand } from '../support/command.ts';
 import { blockIndex, send } from '../support/indices.ts';
-import { instance, token, until } from '../support/planbase.ts';
+import { token, until } from '../support/planbase.ts';
 import { freePort } from '../support/redis.ts';
 
 const folder = makeFolder();
@@ -93,10 +93,13 @@ test('finds unwatched disks and engines that do not respond', async () => {
   const { findings, notes } = await run(['--rabbitmq-management', management]);
   expect(findings.map(({ part }) => part)).not.toContain('rabbitmq');
   const problems = findings.map(({ problem }) => problem).join('\n');
-  expect(problems).toContain('Elasticsearch does not monitor disk space');
+  const settings = await send('GET', '/_cluster/settings?include_defaults=true&flat_settings=true');
+  const isUnwatched = JSON.stringify(settings).includes('disk.threshold_enabled":"false"');
+  expect(problems.includes('Elasticsearch does not monitor disk space')).toBe(isUnwatched);
   // One node works, so its missing copies need no action. Long tests have three.
   expect(problems).not.toContain('copies');
-  expect(notes.some((note) => note.includes('There is one node'))).toBe(instance.nodes.length === 1);
+  const health = await send('GET', '/_cluster/health');
+  expect(notes.some((note) => note.includes('There is one node'))).toBe(health.number_of_nodes === 1);
 
   const url = `127.0.0.1:${freePort()}`;
   const missing = {

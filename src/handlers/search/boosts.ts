@@ -1,4 +1,4 @@
-/** Elasticsearch ignores every boost on or around a join that takes its score from the joined documents. */
+/** Elasticsearch 7.17 ignores every boost on or around a join that takes its score from the joined documents. */
 import type { Query } from '../../es/client.ts';
 import { toList } from '../../es/joins/read-clauses.ts';
 
