@@ -26,7 +26,7 @@ export const elasticBench: Bench = {
   name: 'elastic',
   about:
     'searches through /v1/elastic in 4,000 and 22,059 plans, beside a plain index. PLANBASE_BENCH_SIZES can list other sizes',
-  minutes: 9,
+  minutes: 12,
   parts: ['redis', 'issuer', 'es01', 'es02', 'es03'],
   async run(place) {
     const sizes = readSizes(place);
@@ -39,7 +39,8 @@ export const elasticBench: Bench = {
     for (const size of sizes) {
       console.log(`Indexing up to ${size} plans …`);
       await fillTo(size);
-      if (size === sizes[0]) await warmUp(listSides);
+      // Each fill makes new segments and a new replica, whose caches are empty.
+      await warmUp(listSides);
       const rows = [
         [`${size} plans`, 'time ms', 'of the row above', 'range', 'CPU ms', 'API', 'Redis', 'Elasticsearch'],
       ];
