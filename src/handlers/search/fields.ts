@@ -3,6 +3,7 @@ import { tree } from '../../es/generated/tree.ts';
 import { properties as indexed } from '../../es/generation.ts';
 import { findRoute, isWithin } from '../../es/paths.ts';
 import { listRelationsOfType } from '../../es/plan-schema.ts';
+import { findFirstKey } from '../../lib/first-key.ts';
 import type { TreeNode } from '../../plan/document/tree.ts';
 import { findTraits } from './kinds.ts';
 import { type FieldType, findPath, resolvePath } from './resolve-path.ts';
@@ -101,7 +102,7 @@ const measureDepth = (relation: string) => findRoute(tree.relation, relation).do
 export function listFields(clause: object): string[] {
   const fieldsIn = findTraits(clause)?.fieldsIn;
   if (fieldsIn === undefined) return [];
-  const options = Object.values(clause).find((each) => each !== undefined);
+  const options = Reflect.get(clause, findFirstKey(clause));
   return fieldsIn === 'key' ? Object.keys(options) : [options[fieldsIn] ?? []].flat();
 }
 
