@@ -350,17 +350,20 @@ const events = {
 };
 
 /**
- * Returns the premiums of the first quote that is answered. A process that was frozen while it waited for Redis takes
+ * Returns the first quote that is answered. A process that was frozen while it waited for Redis takes
  * that connection for dead, and answers 503 until it has a new one.
  */
-async function readFirstPremiums(post: () => Promise<Response>): Promise<number[]> {
+async function readFirstQuote(post: () => Promise<Response>) {
   let response: Response;
   await until('a quote is answered', waitMs, async () => {
     response = await post();
     return response.status !== 503;
   });
-  return (await response.json()).items.map(({ premium }) => premium);
+  return response.json();
 }
+
+const readFirstPremiums = async (post: () => Promise<Response>) =>
+  (await readFirstQuote(post)).items.map(({ premium }) => premium);
 
 test('quotes are right after a gap in the stream', async () => {
   const { create, change, post, premiums } = await openOrg();
@@ -402,7 +405,7 @@ test('a restore takes back the prices of a county that nobody has used for an ho
     reader.signal('SIGCONT');
   }
   delete headers['change-token'];
-  await until('a quote is answered', waitMs, async () => (await post()).status !== 503);
+  await readFirstQuote(post);
   expect(await premiums()).toEqual([500]);
 });
 
@@ -415,12 +418,8 @@ test.each(Object.keys(events))('quotes are right after %s', async (name) => {
   await events[name]();
 
   // The first answer counts. Nobody has asked for this county yet.
-  let response: Response;
-  await until('a quote is answered', waitMs, async () => {
-    response = await post({ county: dallas });
-    return response.status !== 503;
-  });
-  expect(await response.json()).toMatchObject({ total: 2, subsidy: { benchmark: 600 } });
+  const first = await readFirstQuote(() => post({ county: dallas }));
+  expect(first).toMatchObject({ total: 2, subsidy: { benchmark: 600 } });
   await change(ids[0], 700);
   expect(await premiums()).toEqual([600, 700]);
 });
