@@ -5,7 +5,7 @@ import { testElasticsearchVariable } from '../../local/endpoints.ts';
 export const ownsNodes = !process.env[testElasticsearchVariable];
 
 /** Like `test`, for one that stops or freezes nodes of Elasticsearch. It is skipped if those are not the instance's. */
-export function testWithOwnNodes(name: string, run: () => Promise<void>, timeoutMs?: number): void {
-  if (ownsNodes) test(name, run, timeoutMs);
+export function testWithOwnNodes(name: string, run: () => Promise<void>): void {
+  if (ownsNodes) test(name, run);
   else test.skip(`${name} (needs nodes that it can stop, so run it without --elasticsearch)`, run);
 }
