@@ -14,7 +14,7 @@ import { openStack } from '../support/stack.ts';
 import { Client } from './behavior/client.ts';
 import { listDifferences } from './behavior/differences.ts';
 import { expectedSince, missesWritesAfter } from './behavior/expected.ts';
-import { largestSearches, makeSearch, reads } from './behavior/reads.ts';
+import { correctedSearches, largestSearches, makeSearch, reads } from './behavior/reads.ts';
 import { importPlans, makePlan, market, planIds, writePlan } from './behavior/writes.ts';
 import { releases } from './releases.ts';
 import { isInClone, unpackService } from './unpack-service.ts';
@@ -52,7 +52,8 @@ async function runClient(commit: string | undefined): Promise<Client> {
     await client.findWriteAfter(() => reads[round % reads.length](client, random, id), id, planName);
     for (let count = 0; count < 5; count++) await client.send('POST', '/v1/search', makeSearch(random));
   }
-  for (const search of largestSearches) await client.send('POST', '/v1/search', search);
+  for (const search of [...largestSearches, ...correctedSearches])
+    await client.send('POST', '/v1/search', search);
   await client.getPages(`/v1/changes?since=${beginning}&limit=8`);
   return client;
 }

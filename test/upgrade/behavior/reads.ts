@@ -107,3 +107,15 @@ export const largestSearches = [
     },
   ]),
 ];
+
+const withBenefits = (options: object) => ({
+  has_child: { type: 'benefit', query: { match_all: {} }, ...options },
+});
+
+/** Searches that show the corrections of expected.ts with every seed. */
+export const correctedSearches = [
+  { query: { bool: { must: [withBenefits({ score_mode: 'sum' })], boost: 3 } } },
+  { query: withBenefits({ score_mode: 'sum', inner_hits: {} }) },
+  { query: { term: { planType: 'HMO' } } },
+  { query: { bool: { must_not: [{ term: { state: 'TX' } }] } } },
+];
