@@ -1,4 +1,4 @@
-import{r,e,Zn}from"./main-yr8mrbj0.js";var l=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
+import{r,e,Zn}from"./main-f8avkm0d.js";var l=`/* The menu of those who are signed in, and the dropdowns that it shares with the console's views. */
 .dropdown {
   position: relative;
 }
