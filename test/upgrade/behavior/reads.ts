@@ -84,6 +84,9 @@ export const makeSearch = (random: Random) => ({
 const many = (length: number, make: (at: number) => unknown) => Array.from({ length }, (_, at) => make(at));
 const by = (field: string, size: number, aggs = {}) => ({ [field]: { terms: { field, size }, aggs } });
 const ofCosts = (metric: object) => ({ costs: { children: { type: 'planCostShare' }, aggs: { metric } } });
+const withBenefits = (options: object) => ({
+  has_child: { type: 'benefit', query: { match_all: {} }, ...options },
+});
 const median = { percentiles: { field: 'deductible', percents: [50] } };
 
 /** Searches at the limits of docs/reference/limits.md, and just beyond. None could end a node with these few plans. */
@@ -101,16 +104,9 @@ export const largestSearches = [
     },
     { aggs: Object.fromEntries(many(10 + excess, (at) => [`sum${at}`, { sum: { field: 'copay' } }])) },
     { aggs: by('planId', 100, by('copay', 49 + excess)) },
-    {
-      size: 100,
-      query: { has_child: { type: 'benefit', query: { match_all: {} }, inner_hits: { size: 9 + excess } } },
-    },
+    { size: 100, query: withBenefits({ inner_hits: { size: 9 + excess } }) },
   ]),
 ];
-
-const withBenefits = (options: object) => ({
-  has_child: { type: 'benefit', query: { match_all: {} }, ...options },
-});
 
 /** Searches that show the corrections of expected.ts with every seed. */
 export const correctedSearches = [
