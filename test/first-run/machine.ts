@@ -7,8 +7,8 @@ import { readEnd } from '../support/command.ts';
 
 export const password = 'first-run';
 const checkout = '/home/reader/My Projects/planbase';
-/** It shares this machine's network, for downloads. The test instance is not running, so its ports are free. */
-export const apiPort = openInstance('test', process.env).ports.api;
+/** It shares this machine's network, for downloads, so its ports follow those of the test instance. */
+export const apiPort = openInstance('test', process.env).ports.api + 50;
 
 /** Starts a Debian from a tar file. Its ordinary user has sudo with a password, and a clone in a path with a space. */
 export async function startMachine(tar: string) {
