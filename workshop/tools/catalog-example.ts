@@ -1,6 +1,5 @@
-import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { runCommand } from '../../local/run-command.ts';
+import { installPackages } from './npm.ts';
 import { cachedTool } from './tool.ts';
 
 const example = join(import.meta.dir, '../../examples/catalog');
@@ -12,8 +11,5 @@ export const catalogExample = cachedTool({
   variable: 'CATALOG_PACKAGES',
   path: 'node_modules',
   programs: ['npm'],
-  async fill(folder, { signal }) {
-    for (const name of ['package.json', 'package-lock.json']) cpSync(join(example, name), join(folder, name));
-    await runCommand(['npm', 'ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: folder, signal });
-  },
+  fill: (folder, { signal }) => installPackages(example, folder, signal),
 });

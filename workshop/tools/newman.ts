@@ -1,6 +1,5 @@
-import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { runCommand } from '../../local/run-command.ts';
+import { installPackages } from './npm.ts';
 import { cachedTool } from './tool.ts';
 
 const manifests = join(import.meta.dir, 'newman');
@@ -12,8 +11,5 @@ export const newman = cachedTool({
   variable: 'NEWMAN',
   path: 'node_modules/newman/bin/newman.js',
   programs: ['npm'],
-  async fill(folder, { signal }) {
-    cpSync(manifests, folder, { recursive: true });
-    await runCommand(['npm', 'ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: folder, signal });
-  },
+  fill: (folder, { signal }) => installPackages(manifests, folder, signal),
 });

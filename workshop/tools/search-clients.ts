@@ -1,6 +1,5 @@
-import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { runCommand } from '../../local/run-command.ts';
+import { installPackages } from './npm.ts';
 import { makeEnvironment } from './python.ts';
 import { cachedTool } from './tool.ts';
 
@@ -15,9 +14,7 @@ export const searchClients = cachedTool({
   path: '.',
   programs: ['npm', 'python3-venv'],
   async fill(folder, surroundings) {
-    const { signal } = surroundings;
-    cpSync(manifests, folder, { recursive: true });
-    await runCommand(['npm', 'ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: folder, signal });
+    await installPackages(manifests, folder, surroundings.signal);
     await makeEnvironment(join(folder, 'python'), requirements, surroundings);
   },
 });
