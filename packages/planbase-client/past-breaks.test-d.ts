@@ -1,5 +1,5 @@
 /** The remedies under "Past breaks" in docs/operate/upgrade.md compile. */
-import type { Hit, Planbase, Schemas } from './index.ts';
+import type { Hit, Planbase, paths, Schemas } from './index.ts';
 
 export function useUntypedSource(hit: Hit): unknown[] {
   const source: Record<string, unknown> = hit.source ?? {};
@@ -34,3 +34,14 @@ export const labels: Partial<Record<keyof Schemas['HighlightFields'], string>> =
   planName: 'Plan',
   name: 'Service',
 };
+
+export function toRow(benefit: Schemas['Benefit']): Record<string, string | number | boolean | undefined> {
+  const { otherTiers, limit, custom, ...row } = benefit;
+  return row;
+}
+
+export function readCaching(
+  headers: paths['/v1/plans/{objectId}']['get']['responses'][200]['headers'],
+): string {
+  return headers['Cache-Control'];
+}
