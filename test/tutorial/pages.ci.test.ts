@@ -82,13 +82,10 @@ function toBunCommand(program: string): string {
   return `TOKEN=$(./dev token) node_modules/.bin/bun - <<'JS'\n${adapted}JS\n`;
 }
 
-test('the README stores, finds, and changes a plan, and runs the eight queries, as shown', async () => {
-  const page = await readPage('README.md');
-  const examples = readExamples(page);
-  expect(examples).toHaveLength(4);
-  // The opening search finds the plan that the first command stores.
-  const { program, output } = readProgram(page, 'js');
-  await expectShownOutput(examples.toSpliced(1, 0, { commands: toBunCommand(program), output }));
+test('the README stores, finds, imports, and changes plans, and runs the eight queries, as shown', async () => {
+  const examples = readExamples(await readPage('README.md'));
+  expect(examples).toHaveLength(5);
+  await expectShownOutput(examples);
 });
 
 const guides = ['eight-queries', 'model', 'import', 'search', 'edit', 'reads', 'changes'];
