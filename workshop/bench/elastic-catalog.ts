@@ -12,7 +12,7 @@ import { closeStore, openStore, type Store, untilReady } from '../../src/store/c
 import { upgradeStore } from '../../src/store/upgrade.ts';
 import type { Place } from './bench.ts';
 import { federal } from './federal-market.ts';
-import { openOwnIndex, storeId } from './harness/own-index.ts';
+import { openOwnIndex, storeId, untilMerged } from './harness/own-index.ts';
 import { ownRoot } from './harness/processes.ts';
 import { listNamedPlans, org } from './named-plans.ts';
 
@@ -87,8 +87,7 @@ export async function openCatalog(place: Place): Promise<(size: number) => Promi
     for (const bulks of inGroups(inGroups(listPlans().slice(filled, size), plansPerBulk), 3))
       await Promise.all(bulks.map((bulk) => add(bulk.map((make) => make()))));
     filled = size;
-    while ((await search.indices.stats({ index: both }))._all.primaries?.merges?.current)
-      await Bun.sleep(250);
+    await untilMerged(search, both);
     for (const each of both) while (!(await addCopies(search, each, defaultCopies))) await Bun.sleep(1_000);
     await search.indices.refresh({ index: both });
     // No consumer runs here that would record that the plans are searchable.

@@ -6,7 +6,7 @@ import { addCopies, defaultCopies } from '../../src/es/copies.ts';
 import { inGroups } from '../../src/lib/groups.ts';
 import { table } from '../../src/lib/terminal/print.ts';
 import type { Bench, Place } from './bench.ts';
-import { openOwnIndex, storeId } from './harness/own-index.ts';
+import { openOwnIndex, storeId, untilMerged } from './harness/own-index.ts';
 import { ownRoot } from './harness/processes.ts';
 import { median } from './harness/statistics.ts';
 import type { Pair } from './harness/turns.ts';
@@ -75,13 +75,13 @@ async function measure(place: Place, roots: readonly string[]) {
 
 /** Fills an index as two consumers do, and then gives it its replica. */
 async function fill(place: Place, { name, listPlans }: Catalog) {
-  const { search, index, write, untilMerged } = await openOwnIndex(place, ownRoot, name);
+  const { search, index, write } = await openOwnIndex(place, ownRoot, name);
   await openRedis(place).hset(search.names.state, { store: storeId, live: index });
   const plans = listPlans();
   console.log(`${name}: indexing ${plans.length} plans …`);
   for (const bulks of inGroups(inGroups(plans, plansPerBulk), 2))
     await Promise.all(bulks.map((bulk) => write(bulk.map((make) => make()))));
-  await untilMerged();
+  await untilMerged(search, index);
   while (!(await addCopies(search, index, defaultCopies))) await Bun.sleep(1_000);
   return { index, writeOne: () => write(plans.splice(0, 1).map((make) => make())) };
 }

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { Search } from '../../../src/es/client.ts';
 import { Names } from '../../../src/names.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import type { Place } from '../bench.ts';
@@ -7,6 +8,10 @@ import type { Place } from '../bench.ts';
 export const storeId = 'bench';
 
 const timeoutMs = 120_000;
+
+export async function untilMerged(search: Search, index: string | string[]): Promise<void> {
+  while ((await search.indices.stats({ index }))._all.primaries?.merges?.current) await Bun.sleep(250);
+}
 
 /**
  * Creates a search index with the code of a checkout, to fill it directly. The rest of the pipeline would take several
@@ -38,9 +43,6 @@ export async function openOwnIndex({ elasticsearchUrl, started }: Place, root: s
   return {
     search,
     index,
-    async untilMerged() {
-      while ((await search.indices.stats({ index }))._all.primaries?.merges?.current) await Bun.sleep(250);
-    },
     /** Returns when searches find the plans. */
     async write(plans: readonly Plan[], revisions: readonly string[] = []) {
       const results = await sendBulk(

@@ -52,8 +52,8 @@ export const toMeasure = <Result>(
   toFigure: (result: Result) => number,
 ): Measure => ({ name, turns: turns.map((turn) => mapPair(turn, toFigure)) });
 
-/** Returns a table of the ratios, and says whether they compare the same work. */
-export function describeFindings({ measures, answers, appendix }: Findings, commit: string): string {
+/** Returns a table of both sides' figures and their ratios. */
+export function describeMeasures(measures: readonly Measure[], sides: Pair<string>): string {
   const rows = measures.map(({ name, turns }) => {
     const ratios = turns.map(([own, other]) => own / other);
     return [
@@ -65,13 +65,18 @@ export function describeFindings({ measures, answers, appendix }: Findings, comm
       `${turns.length}`,
     ];
   });
+  return table([['', ...sides, 'ratio', 'range', 'turns'], ...rows]);
+}
+
+/** Returns a table of the ratios, and says whether they compare the same work. */
+export function describeFindings({ measures, answers, appendix }: Findings, commit: string): string {
   const differences = [...answers].flatMap(([name, pair]) => findDifference(pair, `${name}: `) ?? []);
   const verdict =
     differences.length === 0
       ? `The answers are the same on both sides (${answers.size} compared).`
       : `Warning: ${differences.length} of ${answers.size} answers differ, so the ratios may compare different work. ` +
         `The first difference is in ${differences[0]} in ${commit}.`;
-  const ratios = table([['', 'here', commit, 'ratio', 'range', 'turns'], ...rows]);
+  const ratios = describeMeasures(measures, ['here', commit]);
   return [ratios, verdict, ...(appendix === undefined ? [] : [appendix])].join('\n\n');
 }
 
