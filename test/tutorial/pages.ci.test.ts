@@ -84,7 +84,7 @@ function toBunCommand(program: string): string {
 
 test('the README stores, finds, imports, and changes plans, and runs the eight queries, as shown', async () => {
   const examples = readExamples(await readPage('README.md'));
-  expect(examples).toHaveLength(5);
+  expect(examples).toHaveLength(6);
   await expectShownOutput(examples);
 });
 
