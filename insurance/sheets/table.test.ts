@@ -57,3 +57,13 @@ test.each([
   expect(error).toBeInstanceOf(ExplainedError);
   expect(error.message).toContain(message);
 });
+
+test.each([
+  [';', 'Acme, Inc., census\nName (Last, First, MI);Role;Born;ZIP\nDoe, Jane, A;EE;3/14/1984;77004\n'],
+  ['\t', 'Acme, Inc., census\nName (Last, First, MI)\tRole\tBorn\tZIP\nDoe, Jane, A\tEE\t3/14/1984\t77004'],
+  [',', 'Plan,Type,States\nA,HMO,MN; WI; ND; SD\n'],
+  [',', 'Plan,Type,States\nA,HMO,MN; WI; ND; SD\nB,PPO,MN; WI; ND; SD\n'],
+  [',', 'Plan,Type,States\nA,HMO,MN; WI; ND; SD\nB,PPO,MN\n'],
+])('neither a title nor a list in a cell hides the delimiter %j of %j', async (delimiter, text) => {
+  expect(await openTables(new File([text], 'table.csv'))).toMatchObject([{ delimiter }]);
+});

@@ -180,24 +180,33 @@ async function sniffDelimiter(source: Chunks, name: string): Promise<string | un
 
 const delimiters = [',', ';', '\t', '|'];
 
+const countWords = (line: string, delimiter: string): number =>
+  line.split(delimiter).filter((cell) => /^[a-z]/i.test(cell.trim())).length;
+
 /** Returns the delimiter that splits the most words in one of the first lines. Amounts have commas, too; a header has none. */
 function findDelimiter(text: string): string | undefined {
   const lines = text.trimStart().split(/\r?\n|\r/, maxRowsAboveHeader + 1);
-  const countWords = (line: string, delimiter: string) =>
-    line.split(delimiter).filter((cell) => /^[a-z]/i.test(cell.trim())).length;
   let best: { delimiter?: string; words: number } = { words: 1 };
   for (const delimiter of delimiters) {
     const words = Math.max(...lines.map((line) => countWords(line, delimiter)));
     if (words > best.words) best = { delimiter, words };
   }
+  if (best.delimiter === undefined || hasHeaderAndRows(lines, best.delimiter)) return best.delimiter;
   // A long list in one cell, such as `MN; WI; ND`, can have more words than the header.
   const [header = ''] = lines;
-  if (best.delimiter === undefined) return undefined;
   const wordsToBeat = Math.max(2, countWords(header, best.delimiter));
   return (
     delimiters.find((each) => countWords(header, each) > wordsToBeat && splitsEvenly(lines, each)) ??
     best.delimiter
   );
+}
+
+/** Whether one line has more words than any other, and those below it are as wide. Lines above it are then titles. */
+function hasHeaderAndRows(lines: readonly string[], delimiter: string): boolean {
+  const counts = lines.map((line) => countWords(line, delimiter));
+  const most = Math.max(...counts);
+  const at = counts.indexOf(most);
+  return at === counts.lastIndexOf(most) && splitsEvenly(lines.slice(at), delimiter);
 }
 
 /** Whether all lines have as many cells as the first. The last of many may be cut off. */
