@@ -9,6 +9,8 @@ test.each([
   ['now-90m/h', 'up', '2028-01-31T14:59:59.999Z'],
   ['now/M+1M-1s', 'down', '2028-01-31T23:59:59.000Z'],
   ['2026-03-11T23:00-05:00||/d+2H', 'down', '2026-03-12T02:00:00.000Z'],
+  ['0000-01-01||+2026y', 'down', '2026-01-01T00:00:00.000Z'],
+  ['2026-02-30||+1d', 'down', undefined],
   ['now+99999y+99999y+99999y', 'down', undefined],
 ])('on January 31, 2028, %s rounded %s is %s', (text, rounding, time) => {
   expect(resolveDateMath(text, Date.parse('2028-01-31T15:30Z'), rounding)).toBe(time);
