@@ -138,7 +138,7 @@ async function sendFirst(
       !run.reader.signal.aborted;
     const simplified = mayShorten ? search.shorten() : undefined;
     if (simplified === undefined) throw error;
-    // A shorter text may find other values, so the extents are forgotten.
+    // A simpler search may find other values, so the extents are forgotten.
     return sendAgain({ simplified });
   }
   if (search.probes.size === 0) return { search, found };

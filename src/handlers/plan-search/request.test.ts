@@ -1,8 +1,12 @@
 import { expect, test } from 'bun:test';
 import { compilePlanSearch } from './request.ts';
 
-const compile = (body) =>
-  compilePlanSearch({ all: false, org: 'example.com' }, body, { hasTypedKeys: false, timeoutMs: 1 });
+const compile = (body, earlier = {}) =>
+  compilePlanSearch({ all: false, org: 'example.com' }, body, {
+    hasTypedKeys: false,
+    timeoutMs: 1,
+    ...earlier,
+  });
 const texas = { term: { state: 'TX' } };
 const words = (options) => ({ query: { multi_match: { query: 'gold', fields: ['planName'], ...options } } });
 const facet = (aggregation) => ({ aggregations: { 'a/b': aggregation } });
@@ -246,6 +250,20 @@ test.each([
   const { search, warnings } = compile(words({ ...options, fuzziness: 'AUTO' }));
   expect(search.query).toEqual(compile(words(options)).search.query);
   expect(warnings).toEqual([expect.stringContaining('without typos')]);
+});
+
+test.each([
+  ['must', true],
+  ['filter', false],
+])('a text in %s that is too large to send first loses only its typos', (occurrence, mayBeCut) => {
+  const toBody = (fuzziness) => ({
+    query: { bool: { [occurrence]: words({ query: 'chiropractors and psychologists', fuzziness }).query } },
+  });
+  const simplified = compile(toBody('AUTO')).shorten();
+  const { search, warnings, shorten } = compile(toBody('AUTO'), { simplified });
+  expect(search.query).toEqual(compile(toBody(0)).search.query);
+  expect(warnings).toEqual([expect.stringContaining('without typos')]);
+  expect(shorten() !== undefined).toBe(mayBeCut);
 });
 
 test.each([

@@ -56,6 +56,18 @@ export function simplifyFurther(
   return further.size > applied.size ? further : undefined;
 }
 
+/**
+ * Like `simplifyFurther`, for a search that keeps all limits, but is too large to send. Typos go before any word does,
+ * because they take far more memory.
+ */
+export function simplifyTooLarge(
+  applied: Simplified,
+  possible: ReadonlySet<Simplification>,
+): Simplified | undefined {
+  const next = [withoutTypos, ...shortenings].find((each) => possible.has(each) && !applied.has(each));
+  return next && new Map(applied).set(next, '/query is too large for Elasticsearch');
+}
+
 export function describeSimplified(applied: Simplified): string[] {
   const outdone = [withoutPhrases, shortenings].flatMap((steps: Simplification[]) =>
     steps.filter((each) => applied.has(each)).slice(0, -1),
