@@ -34,9 +34,9 @@ const onlyStored = [...partsByRelation].flatMap(([relation, { unindexed }]) =>
 
 const page = `# Search fields
 <!-- Generated from openapi.yaml by \`npm run generate\`. -->
-You can [search](../store/search.md#query-dsl) by each of these paths below \`/v1/elastic\`. \`POST /v1/search\` has only those that the last column marks. It compares attributes only as texts, and sorts plans neither by them nor by benefits. There, every object also has \`_id\`, \`planId\`, \`relation\`, and \`revision\`.
+You can [search](../store/search.md#query-dsl) by each of these paths below \`/v1/elastic\`. \`POST /v1/search\` has only those that the last column marks. That route compares attributes only as texts, and cannot sort plans by attributes or benefits. It also lets you search every object by \`_id\`, \`planId\`, \`relation\`, and \`revision\`.
 
-\`premiums.counties\` includes the counties of which a premium covers only some ZIP codes.
+\`premiums.counties\` includes a county even if the premium applies to only some of its ZIP codes.
 
 | Path | Type | Sorts plans | Aggregates | Also in \`/v1/search\` |
 |---|---|---|---|---|
