@@ -98,6 +98,7 @@ function requireFit(neededBytes: number, maxBytes: number): void {
     'malformed-parameter',
     `The search could take more than ${Math.round(maxBytes / 2 ** 20)} MiB of memory (SEARCH_BYTES). Use fewer ? ` +
       'after a * in wildcards, shorter prefixes and filters, or fewer inner_hits around them. Write hyphenated words ' +
-      'with spaces, ask for percentiles and cardinality in fewer buckets, and use paged in place of a large from.',
+      'with spaces, ask for percentiles and cardinality in fewer buckets, and replace a large from with ' +
+      'search_after in /v1/elastic, or with paged in /v1/search.',
   );
 }
