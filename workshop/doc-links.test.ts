@@ -50,3 +50,15 @@ test('every page that a help text, message or comment names exists', () => {
   expect(named.map(({ path }) => path)).toContain('docs/reference/settings.md');
   expect(named.filter(({ path, anchor }) => !exists(path, anchor))).toEqual([]);
 });
+
+// Their messages, Compose files, and reference of search fields name these. Moved pages have their current paths.
+test.each([
+  ['docs/operate/redis.md', 'memory'],
+  ['docs/operate/systemd.md', 'elasticsearch-privileges'],
+  ['docs/operate/upgrade.md', 'elasticsearch-950-to-952'],
+  ['docs/operate/upgrade.md', 'engine-versions'],
+  ['docs/reference/limits.md', 'searches'],
+  ['docs/store/search.md', 'query-dsl'],
+])('%s keeps the heading #%s, to which released versions refer', (page, anchor) => {
+  expect(listAnchors(page)).toContain(anchor);
+});
