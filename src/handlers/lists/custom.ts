@@ -29,7 +29,7 @@ export async function compileCustom(
   readonly filter?: Pick<PlanFilter, CustomParameter>;
   readonly order?: CustomOrder | undefined;
 }> {
-  const findsWords = customWords === true && q !== undefined;
+  const findsWords = customWords === 'true' && q !== undefined;
   if (custom === undefined && customSort === undefined && !findsWords) return {};
   await fields.require({ newestFields: new Set(['custom']) }, bounds);
   const forms = (await fields.hasNow('entryForms', bounds)) ? currentForms : earlierForms;

@@ -42,7 +42,7 @@ export const listPlansInput = {
     { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPosition },
     { in: 'query', name: 'custom', required: false, scalar: 'string', list: true, fallback: undefined, check: checks.checkListPlansQueryCustom },
     { in: 'query', name: 'customSort', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkListPlansQueryCustomSort },
-    { in: 'query', name: 'customWords', required: false, scalar: 'boolean', list: false, fallback: undefined, check: checks.checkCustomWords },
+    { in: 'query', name: 'customWords', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkCustomWords },
   ],
 } as const;
 

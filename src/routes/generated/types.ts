@@ -5398,8 +5398,8 @@ export interface components {
         };
         ElasticDuration: string;
         ElasticFlag: string;
-        /** @description If absent, custom fields are not searched. */
-        CustomWords: boolean;
+        /** @description Either `true` or `false`. If absent, custom fields are not searched. */
+        CustomWords: string;
         /** @description Can have `fields`, as a list of paths or as one text with commas. */
         PlanFieldsRequest: {
             [key: string]: unknown;

@@ -464,12 +464,12 @@ function validate2212(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkCacheStatus = validate2213;
-var pattern433 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
+var pattern434 = new RegExp("^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$", "u");
 function validate2213(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
-    if (!pattern433.test(data)) {
+    if (!pattern434.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" }, message: 'must match pattern "' + "^planbase; (hit(; ttl=-[0-9]+)?|fwd=(miss(; stored)?|request|bypass))$" + '"' });
     }
   } else {
@@ -3789,11 +3789,16 @@ function validate2216(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkCustomWords = validate2284;
+var pattern385 = new RegExp("^(true|false)$", "u");
 function validate2284(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
-  if (typeof data !== "boolean") {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "boolean" }, message: "must be boolean" });
+  if (typeof data === "string") {
+    if (!pattern385.test(data)) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^(true|false)$" }, message: 'must match pattern "' + "^(true|false)$" + '"' });
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   validate2284.errors = vErrors;
   return errors === 0;
@@ -8316,7 +8321,7 @@ function validate2244(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkListPlansQueryAttribute = validate2245;
-var pattern435 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
+var pattern436 = new RegExp("^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$", "u");
 function validate2245(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -8350,7 +8355,7 @@ function validate2245(data, { instancePath = "", parentData, parentDataProperty,
           if (data0.length < 6 && func0(data0) < 3) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "minLength", params: { limit: 3 }, message: "must NOT have fewer than 3 characters" });
           }
-          if (!pattern435.test(data0)) {
+          if (!pattern436.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$" + '"' });
           }
         } else {
@@ -8375,7 +8380,7 @@ function validate2245(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkListPlansQueryCustom = validate2246;
-var pattern436 = new RegExp("^[A-Za-z][A-Za-z0-9_-]{0,63}(?::|>=|<=)[^\\uD800-\\uDFFF]+$", "u");
+var pattern437 = new RegExp("^[A-Za-z][A-Za-z0-9_-]{0,63}(?::|>=|<=)[^\\uD800-\\uDFFF]+$", "u");
 function validate2246(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -8409,7 +8414,7 @@ function validate2246(data, { instancePath = "", parentData, parentDataProperty,
           if (data0.length < 6 && func0(data0) < 3) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "minLength", params: { limit: 3 }, message: "must NOT have fewer than 3 characters" });
           }
-          if (!pattern436.test(data0)) {
+          if (!pattern437.test(data0)) {
             errors = (vErrors ??= []).push({ instancePath: instancePath + "/" + i0, keyword: "pattern", params: { pattern: "^[A-Za-z][A-Za-z0-9_-]{0,63}(?::|>=|<=)[^\\uD800-\\uDFFF]+$" }, message: 'must match pattern "' + "^[A-Za-z][A-Za-z0-9_-]{0,63}(?::|>=|<=)[^\\uD800-\\uDFFF]+$" + '"' });
           }
         } else {
@@ -8434,7 +8439,7 @@ function validate2246(data, { instancePath = "", parentData, parentDataProperty,
   return errors === 0;
 }
 var checkListPlansQueryCustomSort = validate2247;
-var pattern437 = new RegExp("^-?[A-Za-z][A-Za-z0-9_-]{0,63}$", "u");
+var pattern438 = new RegExp("^-?[A-Za-z][A-Za-z0-9_-]{0,63}$", "u");
 function validate2247(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
@@ -8442,7 +8447,7 @@ function validate2247(data, { instancePath = "", parentData, parentDataProperty,
     if (data.length > 65 && func0(data) > 65) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "maxLength", params: { limit: 65 }, message: "must NOT have more than 65 characters" });
     }
-    if (!pattern437.test(data)) {
+    if (!pattern438.test(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "pattern", params: { pattern: "^-?[A-Za-z][A-Za-z0-9_-]{0,63}$" }, message: 'must match pattern "' + "^-?[A-Za-z][A-Za-z0-9_-]{0,63}$" + '"' });
     }
   } else {
@@ -32982,7 +32987,7 @@ function validate2485(data, { instancePath = "", parentData, parentDataProperty,
   validate2485.errors = vErrors;
   return errors === 0;
 }
-var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", "^[A-Za-z0-9._:~-]{1,128}$": "must be 1 to 128 letters, digits or . _ : ~ -", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{5}[A-Z]{2}[0-9]{7}$": "must be a HIOS plan ID of 14 characters", "^[1-9][0-9]*$": "must be an RxCUI, which is a number without leading zeros", "^[a-z][a-z-]{0,31}$": "must be up to 32 lowercase letters and hyphens, starting with a letter", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^(AUTO|auto|[012])$": "must be AUTO, 0, 1, or 2", "^[A-Za-z0-9][A-Za-z0-9_-]*$": "must start with a letter or digit and contain only letters, digits, _ and -", "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": "must have the form attributes.NAME", "^[1-9][0-9]{0,8}(ms|s|m|h|d)$": "must be a duration such as 30s or 5m", "^(true|false)?$": "must be true or false", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE", "^[A-Za-z][A-Za-z0-9_-]{0,63}(?::|>=|<=)[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE, NAME>=VALUE, or NAME<=VALUE, with a name such as starRating", "^-?[A-Za-z][A-Za-z0-9_-]{0,63}$": "must be the name of a custom field, such as starRating or -starRating" };
+var patternWords = { "^(?!\\.{1,2}$)[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF\\uFFFD]+$": "must not contain control characters, unpaired surrogates or U+FFFD, and must not be . or ..", "^[A-Za-z0-9._~-]{1,2048}$": "must be 1 to 2048 letters, digits or . _ ~ -", "^(?:[ -$&-~]|%(?:[2-6][0-9A-Fa-f]|7[0-9A-Ea-e]|[Cc]2%[ABab][0-9A-Fa-f]|(?:[Cc][3-9A-Fa-f]|[Dd][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ee](?:0%[ABab][0-9A-Fa-f]|[Dd]%[89][0-9A-Fa-f]|[1-9A-CEFa-cef]%[89ABab][0-9A-Fa-f])%[89ABab][0-9A-Fa-f]|[Ff](?:0%[9ABab][0-9A-Fa-f]|[1-3]%[89ABab][0-9A-Fa-f]|4%8[0-9A-Fa-f])(?:%[89ABab][0-9A-Fa-f]){2})){0,500}$": "must be at most 500 characters, with % and non-ASCII characters percent-encoded as UTF-8", "^[A-Za-z0-9._:~-]{1,128}$": "must be 1 to 128 letters, digits or . _ : ~ -", '^(?:\\*|(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?(?:,[ \\t]*(?:(?:W/)?"[\\x21\\x23-\\x7e\\x80-\\xff]*"[ \\t]*)?)*)$': "must be * or a list of entity tags in double quotes", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]+$": "must not contain control characters or unpaired surrogates", "^[^\\u0000-\\u001F\\u007F\\uD800-\\uDFFF]*$": "must not contain control characters or unpaired surrogates", "^[0-9]{1,5}$": "must be one to five digits", "^[0-9]{5}$": "must be five digits", "^(0|1[5-9]|[2-5][0-9]|6[0-4])$": "must be 0 or an age from 15 to 64", "^[A-Z]{2}$": "must be two capital letters", "^[A-Za-z][A-Za-z0-9_-]*$": "must start with a letter and contain only letters, digits, _ and -", "^https?://[^\\u0000-\\u0020\\u007F\\uD800-\\uDFFF]+$": "must be a URL that starts with http:// or https://", "^[^\\uD800-\\uDFFF]*$": "must not contain unpaired surrogates", "^[a-z0-9][a-z0-9-]*$": "must contain only lowercase letters, digits, and hyphens", "^(?!0000)(?:[0-9]{4}-(?:(?:0[13578]|1[02])-(?:0[1-9]|[12][0-9]|3[01])|(?:0[469]|11)-(?:0[1-9]|[12][0-9]|30)|02-(?:0[1-9]|1[0-9]|2[0-8]))|(?:[0-9]{2}(?:0[48]|[2468][048]|[13579][26])|(?:[02468][048]|[13579][26])00)-02-29)$": "must be a valid date in the form yyyy-MM-dd", "^(?:/(?:[^~/]|~[01])*)*$": "must be a JSON Pointer (RFC 6901), which is empty or starts with /", "^[0-9]{5}[A-Z]{2}[0-9]{7}$": "must be a HIOS plan ID of 14 characters", "^[1-9][0-9]*$": "must be an RxCUI, which is a number without leading zeros", "^[a-z][a-z-]{0,31}$": "must be up to 32 lowercase letters and hyphens, starting with a letter", "^[0-9]{1,16}$": "must be 1 to 16 digits", "^[0-9a-f]{32}$": "must be 32 lowercase hexadecimal digits", "^(AUTO|auto|[012])$": "must be AUTO, 0, 1, or 2", "^[A-Za-z0-9][A-Za-z0-9_-]*$": "must start with a letter or digit and contain only letters, digits, _ and -", "^attributes\\.[A-Za-z][A-Za-z0-9_-]{0,63}$": "must have the form attributes.NAME", "^[1-9][0-9]{0,8}(ms|s|m|h|d)$": "must be a duration such as 30s or 5m", "^(true|false)?$": "must be true or false", "^(true|false)$": "must be true or false", "^[A-Za-z][A-Za-z0-9_-]*:[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE", "^[A-Za-z][A-Za-z0-9_-]{0,63}(?::|>=|<=)[^\\uD800-\\uDFFF]+$": "must have the form NAME:VALUE, NAME>=VALUE, or NAME<=VALUE, with a name such as starRating", "^-?[A-Za-z][A-Za-z0-9_-]{0,63}$": "must be the name of a custom field, such as starRating or -starRating" };
 var checkAge2 = /* @__PURE__ */ listFaults(checkAge, patternWords);
 var checkAmount2 = /* @__PURE__ */ listFaults(checkAmount, patternWords);
 var checkCacheControl2 = /* @__PURE__ */ listFaults(checkCacheControl, patternWords);

@@ -101,9 +101,9 @@ async function findMeaning(text: string, catalog: Catalog | undefined): Promise<
 }
 
 async function findsMoreInFields(q: string): Promise<boolean> {
-  const count = async (customWords: boolean) =>
+  const count = async (customWords: string) =>
     (await listPlans({ q, customWords, limit: 1, include: ['total'] })).total;
-  const [withFields, without] = await Promise.all([count(true), count(false)]);
+  const [withFields, without] = await Promise.all([count('true'), count('false')]);
   return withFields !== without;
 }
 

@@ -71,7 +71,7 @@ export function readSearch(query: Query, catalog?: Catalog) {
       ? { ...toNumber('serviceCopayMax'), ...toNumber('serviceDeductibleMax') }
       : readText(query)),
     ...(query.has('custom') && { custom: query.getAll('custom') }),
-    ...(query.has('q') && catalog !== undefined && catalog.fields.size > 0 && { customWords: true }),
+    ...(query.has('q') && catalog !== undefined && catalog.fields.size > 0 && { customWords: 'true' }),
     sort: readSort(query),
   };
 }
