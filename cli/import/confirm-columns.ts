@@ -114,13 +114,21 @@ function explainStop(reviews: readonly CatalogReview[], { isAccepted, file }: Co
 const describeMeaning = (column: ReviewedColumn): string =>
   `${column.meaning ?? ignore}${isProposed(column) ? ' *' : ''}`;
 
+const markUnreadable = (column: ReviewedColumn): ReviewedColumn => ({
+  ...column,
+  values: column.values.map((value) => (value.isUnreadable ? { ...value, readAs: 'UNREADABLE' } : value)),
+});
+
+const explainId = (id: string): string =>
+  id.startsWith('ORG:') ? `${id}, where ORG stands for your organization` : id;
+
 function describeReview(review: CatalogReview): string[] {
   const { columns, rowCount, firstId, warnings, questions, isConfirmed } = review;
   const defaults = Object.entries(review.defaults).map(([name, text]) => `${name}=${text}`);
   return [
-    ...describeColumns(review, describeMeaning),
+    ...describeColumns({ ...review, columns: columns.map(markUnreadable) }, describeMeaning),
     ...(columns.some(isProposed) ? ['  * Proposed'] : []),
-    `It has ${count(rowCount, 'row')}.${firstId === undefined ? '' : ` The first plan's ID is ${firstId}.`}`,
+    `It has ${count(rowCount, 'row')}.${firstId === undefined ? '' : ` The first plan's ID is ${explainId(firstId)}.`}`,
     // An import that goes on names its defaults by itself.
     ...(defaults.length > 0 && !isConfirmed ? [`Defaults: ${defaults.join(', ')}.`] : []),
     ...warnings,

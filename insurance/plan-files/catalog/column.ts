@@ -6,6 +6,10 @@ export interface Column<Value = unknown> {
   /** An `amount` is in dollars. All kinds but `text` depend on how a file writes numbers and dates. */
   readonly kind: 'text' | 'number' | 'date' | 'amount' | 'price';
   readonly read: Parse<Value>;
+  /** What to say about a text that `read` refuses. Default: what every table says. */
+  readonly problem?: string | undefined;
+  /** Whether `read` returns the one spelling that filters find, which then replaces another stored one. */
+  readonly correctsSpelling?: boolean;
   /** Returns the cell that an export writes. */
   show(plan: Plan): string | number | undefined;
   /** Returns a value in words, for the review. Default: as it is. */

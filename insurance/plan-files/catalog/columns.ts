@@ -12,11 +12,13 @@ import { toBenefitColumn, toOutOfNetworkColumn } from './benefit-columns.ts';
 import { type Column, findTier, openTier, removeTier, setProperty } from './column.ts';
 import {
   type CustomType,
+  customProblems,
   customTypeNames,
   customTypes,
   explainUnstorable,
   fitsType,
   readDate,
+  readFlag,
   writeCustom,
 } from './custom-cells.ts';
 
@@ -124,10 +126,29 @@ function toEntry(
   };
 }
 
+/** Filters and searches find these attributes only as `Yes` or `No`. */
+const yesNoAttributes = ['hsaEligible', 'referralRequired', 'nationalNetwork', 'dentalOnly'];
+
+function readAnswer(text: string): string | undefined {
+  const isYes = readFlag(text);
+  if (isYes === undefined) return undefined;
+  return isYes ? 'Yes' : 'No';
+}
+
+function toAttributeColumn(name: string): Column {
+  if (!yesNoAttributes.includes(name)) return toEntry('attributes', name, readText);
+  return {
+    ...toEntry('attributes', name, readAnswer),
+    problem: customProblems['yes/no'],
+    correctsSpelling: true,
+  };
+}
+
 function toCustomColumn(name: string, type: CustomType): Column {
   const entry = toEntry('custom', name, customTypes[type], type);
   return {
     ...entry,
+    problem: customProblems[type],
     put: (draft, value, text) => explainUnstorable(value) ?? entry.put(draft, value, text),
     hasOtherType(plan) {
       const value = findEntry(plan, 'custom', name);
@@ -165,7 +186,7 @@ export function findColumn(header: string): Column | undefined {
   const custom = parseCustomHeader(header);
   if (custom !== undefined) return toCustomColumn(custom.name, custom.type);
   const [, dictionary, key = ''] = /^(attribute|document) ([A-Za-z][\w-]{0,63})$/.exec(header) ?? [];
-  if (dictionary === 'attribute') return toEntry('attributes', key, readText);
+  if (dictionary === 'attribute') return toAttributeColumn(key);
   if (dictionary === 'document') return toEntry('documents', key, readAddress);
   const [, network, code] = /^(out-of-network )?benefit ([a-z0-9][a-z0-9-]{0,63})$/.exec(header) ?? [];
   if (code !== undefined) return network === undefined ? toBenefitColumn(code) : toOutOfNetworkColumn(code);

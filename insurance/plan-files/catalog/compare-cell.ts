@@ -11,7 +11,7 @@ export type CellChange =
   /** The plan has a value, and the cell has none. */
   | { readonly kind: 'blank' }
   | { readonly kind: 'value'; readonly value: unknown; readonly text: string }
-  | { readonly kind: 'unreadable'; readonly problem?: string };
+  | { readonly kind: 'unreadable'; readonly problem?: string | undefined };
 
 const same = { kind: 'same' } as const;
 
@@ -24,13 +24,19 @@ export function compareCell(cell: Cell, column: Column, plan: Plan, notation: No
   if (text === shown && isComparable) return same;
   const { kind, value } = readCell(cell, column.read, notation);
   // A spreadsheet saves an exported 1.2500 as 1.25, but 1.1250 as 1.125, which by itself could be either of two amounts.
-  if (kind === 'unreadable') return text === String(exported) && isComparable ? same : { kind };
+  if (kind === 'unreadable' && text === String(exported) && isComparable) return same;
+  if (kind === 'unreadable') {
+    // A spreadsheet's error, such as `#REF!`, has its own explanation.
+    const isText = readCell(cell, String, notation).kind === 'value';
+    return { kind, problem: isText ? column.problem : undefined };
+  }
   if (kind !== 'value') return shown === '' || column.hasNothingToRemove?.(plan) ? same : { kind: 'blank' };
   if (/^0\d+$/.test(shown) && shown.replace(/^0+(?=\d)/, '') === text)
     return {
       kind: 'unreadable',
       problem: `has lost the leading zeros of ${shown}. Format the column as text`,
     };
+  if (column.correctsSpelling && value !== shown) return { kind, value, text };
   if (shown !== '' && isComparable && toComparable(value) === toComparable(column.read(shown, exact)))
     return same;
   return { kind, value, text };

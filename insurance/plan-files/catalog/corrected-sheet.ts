@@ -7,7 +7,6 @@ import { readId } from '../table/table-plan.ts';
 import { combineCells, isEmpty, isFault, readCell, takeHalf, toFault } from './cells.ts';
 import type { Column } from './column.ts';
 import { findColumn } from './columns.ts';
-import { readFlag } from './custom-cells.ts';
 import { parseMeaning, type Target } from './meanings.ts';
 import { findScale, qualifyPrice } from './qualified-prices.ts';
 import { defaultHeader } from './review-types.ts';
@@ -134,9 +133,6 @@ function toSource(
     const half = takeHalf(replaced ?? cell, target.half, target.name);
     return replaced === undefined && half !== '' ? (findReplacement(half) ?? half) : half;
   };
-  // The filter for HSA-eligible plans knows only `Yes`. An export's own column stays as it is stored.
-  if (target.name === 'attribute hsaEligible' && column.title !== target.name)
-    return { column, target, take, convert: (cell) => toYesOrNo(take(cell)) };
   const scale =
     target.share &&
     findScale(
@@ -144,13 +140,6 @@ function toSource(
       notation,
     );
   return { column, target, take, convert: (cell) => qualifyPrice(take(cell), target, scale, notation) };
-}
-
-function toYesOrNo(cell: Cell): Cell {
-  if (isEmpty(cell)) return '';
-  const isYes = readFlag(textOf(cell));
-  if (isYes === undefined) return toFault(textOf(cell));
-  return isYes ? 'Yes' : 'No';
 }
 
 /** A key that lacks a part is blank, because it could be that of another plan. */

@@ -56,6 +56,12 @@ export const customTypes: Readonly<Record<CustomType, Parse<unknown>>> = {
   json: readJson,
 };
 
+/** What to write instead of an unreadable cell. Numbers and dates are explained as in every table. */
+export const customProblems: Readonly<Partial<Record<CustomType, string>>> = {
+  'yes/no': 'is neither yes nor no: write Yes or No',
+  json: 'is not JSON, which a column of mixed types needs: write a number as 1250.50, without $, %, or commas, and a text in double quotes. For numbers only, change (json) to (number) in the header',
+};
+
 export function writeCustom(value: unknown, type: CustomType): string | number {
   if (type === 'json') return JSON.stringify(value);
   if (typeof value === 'boolean') return value ? 'yes' : 'no';

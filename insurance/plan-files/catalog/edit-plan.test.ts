@@ -124,6 +124,9 @@ test.each([
   [{ 'custom group (text)': '4100' }, 'has lost the leading zeros of 004100'],
   [{ planYear: '2028' }, 'To copy the row to another year'],
   [{ deductible: '' }, 'cannot be removed'],
+  [{ 'attribute hsaEligible': 'maybe' }, 'write Yes or No'],
+  [{ 'custom rate (json)': '$520.00' }, 'write a number as 1250.50'],
+  [{ 'custom rate (json)': '#REF!' }, 'correct its formula'],
 ])('the edit %j is refused', async (cells, reason) => {
   const { plan } = await create({ 'custom group (text)': '004100' });
   expect((await edit(plan, cells, true)).said).toContain(reason);
@@ -174,7 +177,7 @@ test('an import says once what follows from missing prices and terms', async () 
   expect((await store.import({ 'a.csv': toTable(...rows) })).said).toEqual([
     expect.stringContaining("For 2 new plans, the plan's own copay is the highest"),
     expect.stringContaining('1 new plan has no price'),
-    expect.stringContaining('2 prices do not say whether the deductible applies'),
+    expect.stringMatching(/2 prices do not say whether the deductible applies.*:P0:2027:specialist,/),
   ]);
   expect((await store.import({ 'a.csv': toTable(...rows) }, { replaces: false })).said).toEqual([]);
 });
@@ -194,4 +197,17 @@ test('variants get the shared values of an edited row, but not its custom fields
     { deductible: 600, custom: { x: 'y' } },
     { deductible: 600 },
   ]);
+});
+
+test.each([
+  ['hsaEligible', 'No', 'Y', 'Yes'],
+  ['referralRequired', 'Yes', 'FALSE', 'No'],
+  ['hsaEligible', 'Y', 'Yes', 'Yes'],
+  ['hsaEligible', 'Y', 'Y', 'Y'],
+  ['hsaEligible', 'maybe', 'maybe', 'maybe'],
+  ['networkId', 'X', 'Y', 'Y'],
+])('the attribute %s, stored as %s and written as %s, is %s', async (name, former, text, value) => {
+  const stored = { ...(await create()).plan, attributes: { [name]: former } };
+  const { plan, said } = await edit(stored, { [`attribute ${name}`]: text });
+  expect({ value: plan.attributes[name], said }).toEqual({ value, said: '' });
 });

@@ -16,12 +16,15 @@ export class PriceNotes {
   #derivedCopays = 0;
   #unknownCopays = 0;
   #pricesWithoutTerms = 0;
+  #firstWithoutTerms: string | undefined;
 
   add(decision: Decision): void {
     const { kind, plan, former } = decision;
     if (plan === undefined || !isWritten(decision)) return;
     const earlier = new Set(listWithoutTerms(former));
-    this.#pricesWithoutTerms += listWithoutTerms(plan).filter((objectId) => !earlier.has(objectId)).length;
+    const added = listWithoutTerms(plan).filter((objectId) => !earlier.has(objectId));
+    this.#pricesWithoutTerms += added.length;
+    this.#firstWithoutTerms ??= added[0];
     if (kind !== 'new') return;
     if (hasUnknownCopay(plan)) this.#unknownCopays++;
     else if (hasDerivedCopay(plan)) this.#derivedCopays++;
@@ -37,7 +40,7 @@ export class PriceNotes {
       yield { kind: 'note', text };
     }
     if (this.#pricesWithoutTerms > 0) {
-      const text = `${count(this.#pricesWithoutTerms, 'price does', 'prices do')} not say whether the deductible applies, and quotes cannot use such prices. To say it for a whole column, read it as "benefit CODE (no deductible)" or "benefit CODE (after deductible)".`;
+      const text = `${count(this.#pricesWithoutTerms, 'price does', 'prices do')} not say whether the deductible applies, and quotes cannot use such prices. The first is ${this.#firstWithoutTerms}, and those that were already stored are not counted. To say it for a whole column, read it as "benefit CODE (no deductible)" or "benefit CODE (after deductible)".`;
       yield { kind: 'note', text };
     }
   }

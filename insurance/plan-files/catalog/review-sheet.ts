@@ -1,4 +1,5 @@
 /** Describes how a sheet would be read, and what a person must still decide. */
+import { count } from '../../../src/lib/count.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { ignore } from '../../people-files/census/corrections.ts';
 import type { ReviewedValue } from '../../people-files/census/review.ts';
@@ -9,6 +10,7 @@ import type { CorrectedSheet, Source } from './corrected-sheet.ts';
 import { identifyRow } from './identify-row.ts';
 import { parseMeaning } from './meanings.ts';
 import { findAnswered } from './proposals/answers.ts';
+import { listNames } from './proposals/phrasing.ts';
 import { listQuestions } from './proposals/questions.ts';
 import type { CatalogReview, Question } from './review-types.ts';
 import { listTitles, type SettledSheet } from './settle-columns.ts';
@@ -29,26 +31,28 @@ export function reviewSheet(settled: SettledSheet, isAccepted: boolean): Catalog
   const mistakes = [...checkMeanings(settled), ...checkDefaults(corrected)];
   const questions = mistakes.length > 0 ? mistakes : ask(corrected, chosen, isExport);
   const sources = groupBy(corrected.sources, ({ column }) => column);
+  const samples = sheet.columns.map((column) => takeSamples(corrected, column, sources.get(column) ?? []));
   return {
     file: nameTable(sheet.table).replace(/,$/, ''),
     headers: listTitles(sheet),
     corrections,
     usesSaved,
-    columns: sheet.columns.map((column) => {
-      const { header } = column;
+    columns: samples.map(({ header, values }) => {
       const meaning = meanings.get(header);
       return {
         header,
         meaning: meaning === ignore ? undefined : meaning,
         source: origins.get(header) ?? 'values',
-        values: listSamples(corrected, column, sources.get(column) ?? []),
+        values,
       };
     }),
     rowCount: sheet.rows.length,
     firstId: findFirstId(corrected),
     defaults: Object.fromEntries(defaults),
     questions,
-    warnings: isExport ? [] : [...settled.warnings, ...listWarnings(corrected)],
+    warnings: isExport
+      ? []
+      : [...settled.warnings, ...listWarnings(corrected), ...warnOfUnreadable(corrected, samples)],
     hasOwnHeaders: isExport && corrections.length === meanings.size,
     isConfirmed:
       (isAccepted || chosen.size === origins.size) && questions.every(({ isOptional }) => isOptional),
@@ -112,19 +116,33 @@ function* listWarnings(corrected: CorrectedSheet): Generator<string> {
   yield 'Everything but your own (custom) fields can be published.';
 }
 
-/** Returns the unreadable and corrected values of a column, and then a few others. */
-function listSamples(
-  corrected: CorrectedSheet,
-  column: SheetColumn,
-  sources: readonly Source[],
-): ReviewedValue[] {
+function* warnOfUnreadable(corrected: CorrectedSheet, samples: readonly Samples[]): Generator<string> {
+  const headers = samples.filter(({ unreadableCells }) => unreadableCells > 0).map(({ header }) => header);
+  if (headers.length === 0) return;
+  const total = samples.reduce((sum, { unreadableCells }) => sum + unreadableCells, 0);
+  yield `${count(total, 'cell is', 'cells are')} unreadable, in ${listNames(headers)}. A new plan is created without such a value, or refused if it needs it. A stored plan with such a cell stays as it is.`;
+  if (corrected.listPrices().some(({ column }) => headers.includes(column.header)))
+    yield 'Write one price in a cell, without other conditions, such as "$30 copay, no deductible", "20% after deductible", or "Not covered". To keep your wording, copy it to a column of your own.';
+}
+
+interface Samples {
+  readonly header: string;
+  /** The unreadable and corrected values of the column, and then a few others. */
+  readonly values: readonly ReviewedValue[];
+  /** In the whole column. */
+  readonly unreadableCells: number;
+}
+
+function takeSamples(corrected: CorrectedSheet, column: SheetColumn, sources: readonly Source[]): Samples {
   const isAnswered = findAnswered(corrected, column);
   const unreadable: ReviewedValue[] = [];
   const others: ReviewedValue[] = [];
-  for (const [text, { cell }] of column.values) {
+  let unreadableCells = 0;
+  for (const [text, { cell, count: rows }] of column.values) {
     const results = sources.map((source) => describeResult(corrected, source, cell));
     const isCorrected = isAnswered(text);
     if (results.includes(undefined)) {
+      unreadableCells += rows;
       if (unreadable.length < maxMarkedSamples) unreadable.push({ text, isUnreadable: true, isCorrected });
       continue;
     }
@@ -135,7 +153,8 @@ function listSamples(
     if (isCorrected || results[0] === blank) others.unshift(sample);
     else if (others.length < maxPlainSamples) others.push(sample);
   }
-  return [...unreadable, ...others.slice(0, maxMarkedSamples)];
+  const values = [...unreadable, ...others.slice(0, maxMarkedSamples)];
+  return { header: column.header, values, unreadableCells };
 }
 
 const blank = 'blank';

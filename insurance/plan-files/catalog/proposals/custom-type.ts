@@ -5,23 +5,31 @@ import { hasAny, toWords, type Words } from './words.ts';
 
 const maxItemWords = 4;
 
-/** Proposes the type of a company's own field. Text is the safe choice, because it keeps every cell. */
-export function proposeType(column: SheetColumn, { notation, table }: CatalogSheet): CustomType {
+/**
+ * Proposes the type of a company's own field. Text is the safe choice, because it keeps every cell.
+ *
+ * @param share of the filled cells that another type must be able to read
+ */
+export function proposeType(
+  column: SheetColumn,
+  { notation, table }: CatalogSheet,
+  share = nearlyAll,
+): CustomType {
   const words = toWords(column.title);
   const texts = listTexts(column);
   const mayBeFlag = hasAny(words, 'is has flag eligible required active');
   const isYesOrNo = (text: string) =>
     customTypes['yes/no'](text, notation) !== undefined && (mayBeFlag || !/^[01tf]$/i.test(text));
-  if (measure(column, isYesOrNo) >= nearlyAll) return 'yes/no';
+  if (measure(column, isYesOrNo) >= share) return 'yes/no';
   // Eight digits may be a date, but also an account number.
   const mayBeDate = hasAny(words, 'date on effective start end') || !texts.some((text) => /^\d+$/.test(text));
-  if (mayBeDate && measureReadable(column, customTypes.date, notation) >= nearlyAll) return 'date';
+  if (mayBeDate && measureReadable(column, customTypes.date, notation) >= share) return 'date';
   // Only files with semicolons usually have decimal commas. Elsewhere, `1,2` lists two numbers.
   const hasCommaList = table.delimiter !== ';' && texts.some((text) => /^\d+,\d\d?$/.test(text));
   if (
     !hasCommaList &&
     !hasCodes(words, texts) &&
-    measureReadable(column, customTypes.number, notation) >= nearlyAll
+    measureReadable(column, customTypes.number, notation) >= share
   )
     return 'number';
   return hasLists(words, texts) ? 'list' : 'text';

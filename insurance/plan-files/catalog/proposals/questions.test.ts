@@ -135,3 +135,16 @@ test.each([
   const plans = await answer('ID,Ded,Subsidy\nA,5,80%\nB,5,$300', label);
   expect(plans.map(({ custom }) => custom.subsidy)).toEqual(values);
 });
+
+test.each([
+  ['$389.50', 389.5],
+  ['1/31/2027', '2027-01-31'],
+  ['Y', true],
+])('the cell that makes a text of a column of %s is named', async (text, value) => {
+  const csv = `ID,Ded,Extra\nA,5,${text}\nB,5,${text}\nC,5,TBD\nD,5,N/A`;
+  const [{ questions }] = (await accept(csv)).reviews;
+  expect(questions).toMatchObject([{ text: expect.stringContaining('because of "TBD".'), isOptional: true }]);
+  const { plans, reviews } = await accept(csv, [...defaults, ...questions[0].answers[0].corrections]);
+  expect(plans.map(({ custom }) => custom?.extra)).toEqual([value, value, undefined, undefined]);
+  expect(reviews[0].warnings.at(-1)).toStartWith('1 cell is unreadable, in "Extra".');
+});

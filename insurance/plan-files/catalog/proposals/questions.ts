@@ -6,13 +6,15 @@ import { type Cell, textOf } from '../../../sheets/row.ts';
 import { isEmpty, readCell } from '../cells.ts';
 import { parseCustomHeader } from '../columns.ts';
 import type { CorrectedSheet, Source } from '../corrected-sheet.ts';
-import { readQuantity } from '../custom-cells.ts';
+import { customTypes, readQuantity } from '../custom-cells.ts';
 import { type Question, toDefault } from '../review-types.ts';
 import { changeTargets, findAnswered, listHeaders } from './answers.ts';
+import { proposeType } from './custom-type.ts';
 import { askAboutNines, askAboutSideColumns } from './doubts.ts';
 import { askAboutKey } from './key-questions.ts';
 import { listNames, quote } from './phrasing.ts';
 import { askAboutPrices } from './price-questions.ts';
+import { isReadable, listFilled, most } from './values.ts';
 
 /** What a new plan needs besides its key, and how a question calls that. */
 const requiredValues = { planYear: 'year', planType: 'type', deductible: 'deductible' };
@@ -29,7 +31,9 @@ export function listQuestions(corrected: CorrectedSheet, chosen: ReadonlySet<str
     ...askAboutPrices(corrected, chosen),
     ...askAboutSideColumns(corrected, chosen),
     ...sources.flatMap((source) =>
-      chosen.has(source.column.header) ? [] : askAboutMixture(corrected, source),
+      chosen.has(source.column.header)
+        ? []
+        : [...askAboutMixture(corrected, source), ...askAboutText(corrected, source)],
     ),
   ];
   // A column with several meanings may raise the same question for each.
@@ -123,6 +127,31 @@ function askAboutMixture(corrected: CorrectedSheet, source: Source): Question[] 
       text,
       headers: [header],
       answers: [readAs('As text', 'text'), readAs('As numbers, where 80% is 0.8', 'number')],
+    },
+  ];
+}
+
+const typeNouns = { number: 'numbers', date: 'dates', 'yes/no': 'yes or no' };
+
+/** A few cells such as `TBD` make a text of a whole column, in which a range then finds nothing. */
+function askAboutText(corrected: CorrectedSheet, source: Source): Question[] {
+  const { column, target } = source;
+  const custom = parseCustomHeader(target.name);
+  if (custom?.type !== 'text') return [];
+  const type = proposeType(column, corrected.sheet, most);
+  if (type !== 'number' && type !== 'date' && type !== 'yes/no') return [];
+  const obstacles = listFilled(column)
+    .filter(({ cell }) => !isReadable(cell, customTypes[type], corrected.sheet.notation))
+    .map(({ cell }) => textOf(cell));
+  if (obstacles.length === 0) return [];
+  const noun = typeNouns[type];
+  const corrections = changeTargets(corrected, [source], () => ({ name: `custom ${custom.name} (${type})` }));
+  return [
+    {
+      text: `${quote(column.header)} is read as text because of ${listNames(obstacles)}. To filter and sort it as ${noun}, change its type, and correct or clear such cells.`,
+      headers: [column.header],
+      answers: [{ label: `Read it as ${noun}`, corrections }],
+      isOptional: true,
     },
   ];
 }

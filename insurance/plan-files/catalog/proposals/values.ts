@@ -5,7 +5,7 @@ import { isEmpty, isFault, readCell } from '../cells.ts';
 import type { SheetColumn, SheetValue } from '../sheet.ts';
 
 /** Leaves out placeholders such as `N/A`, and a spreadsheet's errors. */
-const listFilled = ({ values }: SheetColumn): SheetValue[] =>
+export const listFilled = ({ values }: SheetColumn): SheetValue[] =>
   [...values.values()].filter(({ cell }) => !isEmpty(cell) && !isFault(cell));
 
 export const listTexts = (column: SheetColumn): string[] =>
