@@ -1,6 +1,8 @@
 import { expect, test } from 'bun:test';
 import type { components } from '../../src/routes/generated/types.ts';
 import { token } from '../support/planbase.ts';
+import { largePlan, unique } from '../support/plans.ts';
+import { createPlans } from '../support/searchable.ts';
 import { searchWith } from './world.ts';
 
 const bearer = await token({ scope: 'plans:read' });
@@ -238,6 +240,12 @@ test.each([0, 200_000])('an error gives the remedy in a body with %i spaces', as
 });
 
 test('special characters of query languages have no effect', async () => {
+  // Other suites store IDs with such characters for example.com.
+  const org = `${unique()}.example`;
+  const own = await token({ org });
+  await createPlans([largePlan({ objectId: unique(), services: 1, org })], {
+    authorization: `Bearer ${own}`,
+  });
   for (const text of ['*', '?', '.*', 'a OR b', '_all', '../..', '{{x}}', '%%', '\u0000']) {
     for (const query of [
       { term: { _id: text } },
@@ -246,7 +254,7 @@ test('special characters of query languages have no effect', async () => {
       { prefix: { objectId: text } },
       { parent_id: { type: 'linkedService', id: text } },
     ]) {
-      const response = await searchWith(bearer, { query });
+      const response = await searchWith(own, { query });
       expect({ query, status: response.status, result: await response.json() }).toMatchObject({
         query,
         status: 200,
