@@ -59,3 +59,17 @@ export function requireSingleFields(layout: Layout): void {
   if (broad !== undefined)
     throw new Error(`"${broad}" in catalog.ts can include private fields. List each field by its full path.`);
 }
+
+/** Throws if a field belongs to a list's items, because the page could not say which item has a value. */
+export function requirePlanFields(layout: Layout): void {
+  const controls = [...layout.facets, ...layout.ranges, ...layout.sorts].map(({ field }) => field);
+  const named = [...listShownFields(layout), ...layout.searched, ...layout.highlighted, ...controls];
+  const mixed = named.find((field) =>
+    /^(benefits|linkedPlanServices|premiums\.\w*[pP]rices|planCostShares\.otherTiers)\b/.test(field),
+  );
+  if (mixed !== undefined)
+    throw new Error(
+      `"${mixed}" in catalog.ts would mix all of a plan's benefits or prices, even those of care that is not covered. ` +
+        'Use a custom field of the plan instead: see "Show benefits" in README.md.',
+    );
+}

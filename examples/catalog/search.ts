@@ -4,6 +4,7 @@ import { conditions, layout } from './catalog.ts';
 import { highlightMark, listShownFields, toIndexName } from './layout.ts';
 import { type Planbase, sendSearches } from './planbase.ts';
 import { readRequests } from './requests.ts';
+import { matchEveryWord } from './words.ts';
 
 /** Breaks ties, so that the same plan's earlier years come later. */
 const newestFirst = { field: 'planYear', order: 'desc' } as const;
@@ -25,6 +26,7 @@ export function search(planbase: Planbase, body: unknown, onWarning?: (warning: 
   });
   return searchkit.handleInstantSearchRequests(readRequests(layout, body), {
     getBaseFilters: () => conditions,
+    getQuery: (text) => matchEveryWord(text, layout.searched),
   });
 }
 

@@ -1,7 +1,7 @@
 /** Serves the catalog page and its searches. The token never leaves this process. */
 import { join } from 'node:path';
 import { layout } from './catalog.ts';
-import { requireSingleFields } from './layout.ts';
+import { requirePlanFields, requireSingleFields } from './layout.ts';
 import { connectToPlanbase, type Planbase, RefusedSearchError } from './planbase.ts';
 import { BadRequestError } from './requests.ts';
 import { search, tryFields } from './search.ts';
@@ -29,6 +29,7 @@ async function answerSearch(planbase: Planbase, request: Request): Promise<Respo
 
 async function start(): Promise<void> {
   requireSingleFields(layout);
+  requirePlanFields(layout);
   const planbase = await connectToPlanbase();
   for (const warning of await tryFields(planbase)) console.warn(`Check catalog.ts: ${warning}`);
   const { outputs } = await Bun.build({

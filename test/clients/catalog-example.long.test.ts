@@ -70,6 +70,7 @@ await Promise.all([
     { network: markup, starRating: 3 },
   ),
   writePlan('draft', 0, { planName: 'Cedar Secret' }, { stage: 'draft', telehealth: 'secret' }),
+  writePlan('example', 0, { planName: 'Cedar Example', attributes: { fictional: 'Yes' } }),
   ...Array.from({ length: 10 }, (_, index) =>
     writePlan(`pine-${index}`, 7_000 + index, { planName: `Pine ${index}` }),
   ),
@@ -140,6 +141,44 @@ test('listed custom fields are filtered, sorted, and searched', async () => {
   expect(await page.locator('mark').allTextContents()).toEqual(['Lakeside']);
 });
 
+test.each([
+  ['cedar ppo', ['Cedar Choice']],
+  ['cedar epo', []],
+  ['cedar basic', []],
+  ['pine 3', ['Pine 3']],
+  ['epo willaw bas', ['Willow Basic']],
+  ['lakesyde cedar choise', ['Cedar Choice']],
+  ['Cedar - Choice & (PPO)', ['Cedar Choice']],
+  ["ash's juniper", [`Juniper ${markup}`]],
+  ['lakeside rebate', []],
+  ['&', []],
+])('each word of "%s" must match a searched field', async (query, names) => {
+  const { hits } = JSON.parse((await search({ query })).text).results[0];
+  expect(hits.map((hit) => hit.planName)).toEqual(names);
+});
+
+test('any typed text gets an answer', async () => {
+  for (const part of ['a ', 'a-', 'a.', 'gold ', 'x', '1,', '健康', '😀', '"(*\\', '\ud83d']) {
+    const { status } = await search({ query: part.repeat(200).slice(0, 200) });
+    expect({ part, status }).toEqual({ part, status: 200 });
+  }
+});
+
+test('the URL keeps a search for reloading and going back', async () => {
+  await open();
+  await page.getByRole('checkbox', { name: 'PPO' }).click();
+  await page.waitForURL(/PPO/);
+  await page.getByRole('searchbox').fill('lakesyde ced');
+  await page.waitForURL(/lakesyde/);
+  await page.reload();
+  await untilPlans('Cedar Choice');
+  expect(await page.locator('mark').allTextContents()).toEqual(['Cedar', 'Lakeside']);
+  expect(await page.getByRole('checkbox', { name: 'PPO' }).isChecked()).toBe(true);
+  await page.goBack();
+  await page.locator('mark').first().waitFor({ state: 'detached' });
+  expect(await page.getByRole('searchbox').inputValue()).toBe('');
+});
+
 test('the longest text with the most filters gets an answer', async () => {
   const { status, text } = await search({
     query: 'cedar plan with a low deductible '.repeat(7).slice(0, 200),
@@ -149,7 +188,7 @@ test('the longest text with the most filters gets an answer', async () => {
 });
 
 test('a word that is in a listed and in a private field is highlighted only in the listed one', async () => {
-  const { text } = await search({ query: 'lakeside rebate' });
+  const { text } = await search({ query: 'lakeside' });
   const { hits } = JSON.parse(text).results[0];
   expect(hits.map((hit) => Object.keys(hit._highlightResult.custom))).toEqual([['network']]);
   expect(text).not.toMatch(/secret/i);
@@ -312,6 +351,10 @@ test('without settings, the catalog finds the local instance', async () => {
 test.each([
   ["layout.tags.push('custom')", 'can include private fields'],
   ["layout.searched.push('custom.*')", 'can include private fields'],
+  ["layout.searched.push('benefits.name')", 'Show benefits'],
+  ["layout.facts.push({ field: 'benefits.copay', label: 'Copay' })", 'Show benefits'],
+  ["layout.ranges.push({ field: 'benefits.copay', label: 'Copay', choices: [] })", 'Show benefits'],
+  ["layout.tags.push('linkedPlanServices.planserviceCostShares.copay')", 'Show benefits'],
   ["layout.facets.push({ field: 'stat', label: 'State' })", 'did you mean state'],
 ])('the catalog does not start after %s', async (edit, advice) => {
   expect(await startCatalog(customer.env, edit).catch(String)).toContain(advice);

@@ -52,6 +52,8 @@ find('#filters').toggleAttribute('open', matchMedia('(min-width: 48rem)').matche
 const search = instantsearch({
   indexName: toIndexName(layout.sorts[0]),
   searchClient: { search: sendSearches },
+  // Keeps the text, filters, sort, and page in the URL.
+  routing: true,
   insights: false,
   future: { preserveSharedStateOnUnmount: true },
 });
