@@ -80,7 +80,7 @@ const edits = await readDocumentedEdits();
 const url = await startCatalog(customer.env, edits);
 const browser = await startTestBrowser(join(makeFolder(), 'browser'));
 atEnd(() => browser.close());
-const page = await browser.context.newPage();
+let page = await browser.context.newPage();
 
 const indexName = 'plans:_score:desc';
 async function post(body, base = url) {
@@ -95,6 +95,9 @@ const untilPlans = (...names) =>
     Bun.deepEquals(await page.locator('h2').allTextContents(), names),
   );
 async function open() {
+  // The previous page writes its URL after a delay, which could interrupt a navigation.
+  await page.close();
+  page = await browser.context.newPage();
   await page.goto(url);
   await untilCount('13 plans');
 }
