@@ -23,8 +23,8 @@ beforeAll(async () => {
 });
 
 /** Presses the button, and returns the file and the rows of each sheet by their column. */
-async function saveWorkbook() {
-  const pressed = page.getByRole('button', { name: 'Download (.xlsx)' }).click();
+async function saveWorkbook(name = 'Download (.xlsx)') {
+  const pressed = page.getByRole('button', { name }).click();
   const [file] = await Promise.all([page.waitForEvent('download'), pressed]);
   const bytes = await Bun.file(await file.path()).bytes();
   const sheets = {};
@@ -77,7 +77,7 @@ test('small-group plans are ranked in one quarter, also after a reload', async (
 
 test('Plans saves its list with all variants, as a workbook that Files reads back', async () => {
   await page.goto(`${api}/explore?list=all&q=98101TX0010003&planYear=2027`);
-  const { file, sheets } = await saveWorkbook();
+  const { file, sheets } = await saveWorkbook('Download: One row per benefit');
   const variants = JSON.stringify(sheets).match(/(?<=98101TX0010003-)\d\d/g);
   expect(new Set(variants).size).toBe(7);
   await page.getByRole('link', { name: 'Files' }).click();
