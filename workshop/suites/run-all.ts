@@ -1,4 +1,4 @@
-import { type Instance, openInstance } from '../../local/instance.ts';
+import { type Instance, nodeCountVariable, openInstance } from '../../local/instance.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { seconds } from '../../src/lib/terminal/print.ts';
 import { patience } from '../../test/support/patience.ts';
@@ -33,7 +33,8 @@ interface TestRun {
 
 /**
  * Runs the suites of all stages through one queue. There is only one test instance, so the suites that use it enter the
- * queue stage by stage. All others enter it at once, and fill the time in which an instance starts or has little to do.
+ * queue stage by stage. The others fill the time in which an instance starts or has little to do: short ones enter the
+ * queue at once, and long ones with their stage, whose first suite mostly waits for engines that it has stopped.
  */
 export async function runAll(stages: readonly Stage[], testRun: TestRun): Promise<void> {
   const { signal, onResult, startByMs = Number.POSITIVE_INFINITY } = testRun;
@@ -54,6 +55,9 @@ export async function runAll(stages: readonly Stage[], testRun: TestRun): Promis
 
   const runInTurn = async () => {
     for (const planned of stages) {
+      const longOnes = enqueue(
+        keepSuites(planned, ({ suite, isExtra }) => isExtra && !dependsOnStage(suite)),
+      );
       const stage = await provideEngines(
         keepSuites(planned, ({ suite }) => dependsOnStage(suite)),
         testRun,
@@ -63,11 +67,14 @@ export async function runAll(stages: readonly Stage[], testRun: TestRun): Promis
       if (signal.aborted || onInstance.suites.every(isTooLate)) await enqueue(onInstance);
       else await withInstance(onInstance, testRun, enqueue);
       await enqueue(keepSuites(stage, ({ suite }) => !suite.needsEngines && suite.lock === 'machine'));
+      await longOnes;
     }
   };
   await Promise.all([
     runInTurn(),
-    ...stages.map((stage) => enqueue(keepSuites(stage, ({ suite }) => !dependsOnStage(suite)))),
+    ...stages.map((stage) =>
+      enqueue(keepSuites(stage, ({ suite, isExtra }) => !isExtra && !dependsOnStage(suite))),
+    ),
   ]);
 }
 
@@ -95,8 +102,11 @@ async function withInstance(
 ): Promise<void> {
   const begin = performance.now();
   console.log('── starting the test instance');
+  // The random searches of --all repay Java's optimizing compiler, if only one node has to run it.
+  const isOptimized = stage.choices.isAll && stage.env[nodeCountVariable] === '1';
+  const java = isOptimized && { ES_JAVA_OPTS: '-XX:TieredStopAtLevel=4' };
   // With this NODE_ENV, a response that violates the contract is an error.
-  const env = { ...settings, ...patience, ...stage.env, NODE_ENV: 'test' };
+  const env = { ...settings, ...patience, ...java, ...stage.env, NODE_ENV: 'test' };
   let hasStarted = false;
   try {
     await withOwnInstance(
