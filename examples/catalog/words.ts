@@ -9,7 +9,8 @@ const wordPattern = /[\p{L}\p{N}](?:[\p{L}\p{N}\p{M}]|['’._](?=[\p{L}\p{N}])|(
 
 /** Each word must match one of the fields. The last word can be unfinished. */
 export function matchEveryWord(text: string, fields: string[]): ElasticsearchQuery {
-  const words = (text.match(wordPattern) ?? [text]).slice(0, Math.floor(maxComparisons / fields.length));
+  const maxWords = Math.max(1, Math.floor(maxComparisons / fields.length));
+  const words = (text.match(wordPattern) ?? [text]).slice(0, maxWords);
   const must = words.map((query, index): ElasticsearchQuery => {
     // "EPO" is not a typo of "PPO", nor "1500" of "2500".
     const fuzziness = query.length < 4 || /\d/.test(query) ? 0 : 'AUTO:4,8';
