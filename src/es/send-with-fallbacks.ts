@@ -13,7 +13,8 @@ import { addWordForms } from './word-forms/add-forms.ts';
 
 /**
  * Like `sendSearch`, but texts also match in their other forms, and with as few joins as possible. Both can take a search
- * beyond its memory budget or Elasticsearch's limit on clauses. Then it runs with its joins, and at last as it was written.
+ * beyond its memory budget or Elasticsearch's limit on clauses. It is then sent with its joins, and if that fails too,
+ * also without the other forms.
  *
  * @param has tells whether all plans that the search reads have certain fields; only asked if they would help
  */

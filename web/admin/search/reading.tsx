@@ -18,7 +18,7 @@ export function Reading({ found: { reading, meant, needsZipCode, parameters } }:
           Matching <b>{meant ?? conditions.q}</b>
         </span>
       )}
-      {parameters.customWords && <span class="soft">Your own fields are searched, too.</span>}
+      {parameters.customWords === 'true' && <span class="soft">Your own fields are searched, too.</span>}
       {ignored.length > 0 && <span class="soft">Ignored: {ignored.join(', ')}</span>}
       {needsZipCode && <span>Add a ZIP code to include plans that vary within the county.</span>}
     </section>
