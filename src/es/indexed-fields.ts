@@ -80,6 +80,15 @@ export class IndexedFields {
     }
   }
 
+  /**
+   * Call this after a read that has relied on `hasNow`, because a rollback may have switched to an earlier version's
+   * index in between. It counts nothing unless a rebuild is running or the index is empty. Throws `Failure('unavailable')`.
+   */
+  async confirm(group: FieldGroup, bounds: Bounds): Promise<void> {
+    if (await this.hasNow(group, bounds)) return;
+    throw new Failure('unavailable', 'The search index has just been replaced. Retry.', { retryAfterS: 1 });
+  }
+
   /** Throws `Failure('unavailable')` if some plan lacks fields that a search needs. Pass the search's `Compilation`. */
   async require(used: UsedFields, bounds: Bounds): Promise<void> {
     if (groups.every((group) => !used[group]?.size || this.#isKnown(group))) return;

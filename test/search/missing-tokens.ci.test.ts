@@ -19,7 +19,7 @@ const client = openSearch([elasticsearch], 60_000, stack.names);
 atEnd(() => client.close());
 await redis.hset(state, { store: 'own', live: index, epoch: 1 });
 await ensureGeneration(client, { index, store: 'own', shards: 1 });
-const proxy = holdSearches(/joinTokens/);
+const proxy = holdSearches(/renewsOn/);
 const { url: base } = await stack.start('api', { ELASTICSEARCH_URLS: proxy.url });
 
 async function write(name: string, changes = {}): Promise<void> {
@@ -166,6 +166,35 @@ test('lists use custom fields in an index of 1.5.0 but not of 1.4.0, and neither
   expect(await ask()).toEqual([200, 200, 200, 200, 503]);
   expect(proxy.searches.join()).toContain('"entries.keyword"');
 });
+
+/** Takes the current forms from the index after the API has seen them, and before its search arrives. */
+async function askDuringRollback(method: string, path: string, body?: object): Promise<Response> {
+  await redis.hset(state, 'rebuild', 7);
+  await write('b');
+  proxy.searches.length = 0;
+  const release = proxy.hold();
+  const answer = call(method, path, { base, body });
+  await until('the search is held', 60_000, async () => proxy.searches.join().includes('renewsOn'));
+  await write('b', { hasEntryForms: undefined });
+  release();
+  return answer.finally(() => redis.multi().hdel(state, 'rebuild').hincrby(state, 'epoch', 1).exec());
+}
+
+test('a search that a rollback overtakes is repeated in the earlier forms', async () => {
+  const body = { size: 0, query: { range: { 'custom.renewsOn': { gte: '2027-01-01' } } } };
+  // After this list, the API knows of the rebuild, so that only the lost forms can make it search again.
+  await redis.hset(state, 'rebuild', 7);
+  await call('GET', '/v1/plans', { base });
+  expect((await askDuringRollback('POST', '/v1/elastic/plans/_search', body)).status).toBe(200);
+  expect(proxy.searches.join()).toMatch(/"entries\.instant".*"entries\.date"/);
+});
+
+test.each(['/v1/plans?custom=renewsOn>=2027-01-01', '/v1/elastic/plans/_field_caps?fields=custom.renewsOn'])(
+  '%s gets 503 if a rollback overtakes it',
+  async (path) => {
+    expect((await askDuringRollback('GET', path)).status).toBe(503);
+  },
+);
 
 test('the counts for warnings are remembered until the next write, but not while one is pending', async () => {
   const ask = async () => {

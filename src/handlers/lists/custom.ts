@@ -28,6 +28,8 @@ export async function compileCustom(
 ): Promise<{
   readonly filter?: Pick<PlanFilter, CustomParameter>;
   readonly order?: CustomOrder | undefined;
+  /** Whether the index must still have the current forms after the list has been read. */
+  readonly usesCurrentForms?: boolean;
 }> {
   const findsWords = customWords === 'true' && q !== undefined;
   if (custom === undefined && customSort === undefined && !findsWords) return {};
@@ -39,7 +41,7 @@ export async function compileCustom(
     customSort: order && toSortClause(toEntry(order), toEntry(order), { order: order.order }, forms),
     customWords: findsWords ? {} : undefined,
   };
-  return { filter, order };
+  return { filter, order, usesCurrentForms: forms === currentForms };
 }
 
 const toEntry = ({ name }: { readonly name: string }) => `custom.${name}`;

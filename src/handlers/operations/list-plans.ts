@@ -48,7 +48,8 @@ export const listPlans: Handlers<InsuredContext>['listPlans'] = async (request, 
   const counts = { total: include.includes('total'), facets };
   const bounds = { timeoutMs: context.searchTimeoutMs, owner: chargedTo(context, principal), signal };
   const confirmComplete = await context.refills.requireComplete(org);
-  const { filter: customFilter, order: customOrder } = await compileCustom(context.search, query, bounds);
+  const compiled = await compileCustom(context.search, query, bounds);
+  const { filter: customFilter, order: customOrder } = compiled;
   const after = customOrder && cursor ? await decodeCustomPlace(context, caller, customOrder, cursor) : place;
   const find = include.includes('reading') ? findPageByPhrase : findPage;
   const found = await find(context, {
@@ -69,6 +70,7 @@ export const listPlans: Handlers<InsuredContext>['listPlans'] = async (request, 
   )
     unmatched.push('custom');
   await confirmComplete();
+  if (compiled.usesCurrentForms) await context.search.fields.confirm('entryForms', bounds);
   const nextCursor = customOrder
     ? encodeCustomPlace(customOrder, found)
     : end && encodeCursor(toList(sort), JSON.stringify(end));

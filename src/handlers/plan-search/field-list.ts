@@ -55,6 +55,7 @@ export async function listSearchableFields(
         `Only the ${maxNames} most used names in ${mapPath} are listed. Ask for others by their beginning, such as fields=${mapPath}.a*`,
       );
   }
+  await search.fields.confirm('entryForms', bounds);
   return { fields: fields.filter(({ path }) => isSelected(selection, path)), warnings };
 }
 

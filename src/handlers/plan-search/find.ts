@@ -69,7 +69,7 @@ export async function find(reader: Reader, body: JsonObject, options: FindOption
   };
   const usual = compile({});
   // While a lost index is being refilled, results could silently lack plans, so `refills` makes the search fail instead.
-  return context.refills.readComplete(caller.all ? undefined : caller.org, async () => {
+  const result = await context.refills.readComplete(caller.all ? undefined : caller.org, async () => {
     const fitsIndex =
       usual.compilation.entries.length === 0 ||
       (snapshot?.hasEntryForms ?? (await fields.hasNow('entryForms', bounds)));
@@ -101,6 +101,11 @@ export async function find(reader: Reader, body: JsonObject, options: FindOption
       throw incomplete('the revision of a hit has been erased or is being replaced');
     return { ...searched, warnings: [...searched.warnings, ...advice, ...searched.search.warnings] };
   });
+  // A rollback may have switched to an earlier version's index meanwhile, in which the current forms find nothing.
+  const needsCurrentIndex =
+    snapshot === undefined && usual.compilation.entries.length > 0 && forms === currentForms;
+  if (needsCurrentIndex && !(await fields.hasNow('entryForms', bounds))) return find(reader, body, options);
+  return result;
 }
 
 /** This snapshot ends with the request, so the request's slot also limits their number. */

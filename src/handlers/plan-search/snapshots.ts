@@ -76,6 +76,7 @@ export async function withNewSnapshot(
   const openedAtMs = Date.now();
   try {
     await confirmComplete();
+    if (hasEntryForms) await fields.confirm('entryForms', toBounds(reader));
     return await use({
       ...cursor,
       hasEntryForms,
