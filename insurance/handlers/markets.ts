@@ -1,5 +1,5 @@
 import { chooseOrg } from '../../src/handlers/choose-org.ts';
-import { revisionForm } from '../../src/handlers/revision-names.ts';
+import { keepNewerToken } from '../../src/handlers/revision-names.ts';
 import { problem } from '../../src/routes/answer.ts';
 import type { Handlers } from '../../src/routes/generated/handlers.ts';
 import { readDeclaration, readMarketState, writeDeclaration } from '../../src/store/markets.ts';
@@ -17,9 +17,7 @@ export const getMarket: Handlers<DataContext>['getMarket'] = async (
   if (Object.keys(body).length === 0)
     return problem('not-found', { detail: 'Nothing is declared for this state and plan year.' });
   const { declarations } = await readMarketState(context.store, org);
-  // Many clients send back the last token that they received. With an older one, they would miss their own writes.
-  const sent = headers['change-token'] ?? '';
-  const token = revisionForm.test(sent) && Number(sent) > Number(declarations) ? sent : `${declarations}`;
+  const token = keepNewerToken(`${declarations}`, headers['change-token']);
   return { status: 200, headers: { 'change-token': token }, body };
 };
 

@@ -72,6 +72,11 @@ export function decodeChangeToken(token: string | undefined): string | undefined
   return token === undefined ? undefined : String(decodePosition('Change-Token', token));
 }
 
+/** Many clients send back the last token that they received. With an older one, they would miss their own writes. */
+export function keepNewerToken(own: string, sent = ''): string {
+  return revisionForm.test(sent) && Number(sent) > Number(own) ? sent : own;
+}
+
 /** Returns the token of a mark in an export. */
 export function encodeExportPosition({ head, after }: ExportPosition): string {
   return `${head}.${after}`;

@@ -35,6 +35,18 @@ test('creates, replaces, and deletes together, after a dry run that stores nothi
   expect([(await read(added)).status, (await read(deleted)).status]).toEqual([200, 404]);
 });
 
+test("a dry run's token still covers the write whose token was sent", async () => {
+  const [older, newer] = await create(2);
+  const readToken = async (write, sent) => {
+    const options = { query: '?isDryRun=true', headers: { 'change-token': `${sent}` } };
+    return Number((await transact([write], options)).headers.get('change-token'));
+  };
+  expect(await readToken(put(newPlan()), newer.revision)).toBe(newer.revision);
+  expect(await readToken(edit(older), newer.revision)).toBe(newer.revision);
+  expect(await readToken(edit(newer), older.revision)).toBe(newer.revision);
+  expect(await readToken(edit(older), 'no token')).toBe(older.revision);
+});
+
 test('a refusal is the first problem, and names every write that failed', async () => {
   const [fine, stale, existing] = await create(3);
   const answer = await transact([

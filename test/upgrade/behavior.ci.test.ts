@@ -58,6 +58,10 @@ async function runClient(commit: string | undefined): Promise<Client> {
   for (const search of [...largestSearches, ...correctedSearches])
     await client.send('POST', '/v1/search', search);
   if (hasPlanIndex) await searchPlanIndex(client, random);
+  const plan = makePlan(random, 'unwritten-0', 'unwritten');
+  await client.send('POST', '/v1/transactions?isDryRun=true', {
+    writes: [{ action: 'put', objectId: plan.objectId, revision: 0, plan }],
+  });
   await client.getPages(`/v1/changes?since=${beginning}&limit=8`);
   return client;
 }

@@ -9007,6 +9007,8 @@ export interface operations {
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
+                /** @description The last `Change-Token` that you received. A dry run's token is then at least as new, so it still covers your writes. A value that is no token is ignored. */
+                "Change-Token"?: string;
             };
             path?: never;
             cookie?: never;

@@ -7,6 +7,7 @@ import type { Context } from '../context.ts';
 import { acquireSlot } from '../limits.ts';
 import { type Preferences, parsePreferences, waitUntilSearchable } from '../preferences.ts';
 import { scopeMissing } from '../problems.ts';
+import { keepNewerToken } from '../revision-names.ts';
 import type { InsuredContext } from '../seam.ts';
 import { type Preparation, prepareWrites, readsPlan } from '../transactions/prepare.ts';
 import { refuseAll, toRefusal } from '../transactions/refusals.ts';
@@ -88,5 +89,7 @@ async function toAnswer(context: Context, request: Request, accepted: Accepted, 
     revision: Number(revision),
   }));
   const headers = await waitUntilSearchable(context, request, { ...accepted, preferences });
+  if (request.query.isDryRun)
+    headers['change-token'] = keepNewerToken(headers['change-token'], request.headers['change-token']);
   return { status: 200, headers, body: { changeSet: accepted.changeSet, items } } as const;
 }

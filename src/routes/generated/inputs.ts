@@ -561,6 +561,7 @@ export const createTransactionInput = {
     { in: 'header', name: 'change-set', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkChangeSetId },
     { in: 'header', name: 'prefer', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkPrefer },
     { in: 'query', name: 'isDryRun', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkCreateTransactionHeaderChangeToken },
   ],
   requestBody: { content: { 'application/json': checks.checkTransaction }, maxBytes: 2097152, bulk: 'POST /v1/imports' },
 } as const;
@@ -614,7 +615,7 @@ export const getMarketInput = {
     { in: 'path', name: 'planYear', required: true, scalar: 'integer', list: false, fallback: undefined, check: checks.checkGetMarketPathPlanYear },
     { in: 'query', name: 'org', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkOrg },
     { in: 'query', name: 'hasOptionalPlans', required: false, scalar: 'boolean', list: false, fallback: false, check: checks.checkCreatePlanQueryIsDryRun },
-    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkGetMarketHeaderChangeToken },
+    { in: 'header', name: 'change-token', required: false, scalar: 'string', list: false, fallback: undefined, check: checks.checkCreateTransactionHeaderChangeToken },
   ],
 } as const;
 

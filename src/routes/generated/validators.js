@@ -3788,6 +3788,20 @@ function validate2216(data, { instancePath = "", parentData, parentDataProperty,
   validate2216.errors = vErrors;
   return errors === 0;
 }
+var checkCreateTransactionHeaderChangeToken = validate2217;
+function validate2217(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+  let vErrors = null;
+  let errors = 0;
+  if (typeof data === "string") {
+    if (data.length > 65536 && func0(data) > 65536) {
+      errors = (vErrors ??= []).push({ instancePath, keyword: "maxLength", params: { limit: 65536 }, message: "must NOT have more than 65536 characters" });
+    }
+  } else {
+    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
+  }
+  validate2217.errors = vErrors;
+  return errors === 0;
+}
 var checkCustomWords = validate2284;
 var pattern385 = new RegExp("^(true|false)$", "u");
 function validate2284(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
@@ -5256,8 +5270,8 @@ function validate2305(data, { instancePath = "", parentData, parentDataProperty,
   validate2305.errors = vErrors;
   return errors === 0;
 }
-var checkElasticBatchedReduceSize = validate2217;
-function validate2217(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkElasticBatchedReduceSize = validate2218;
+function validate2218(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -5271,11 +5285,11 @@ function validate2217(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' });
     }
   }
-  validate2217.errors = vErrors;
+  validate2218.errors = vErrors;
   return errors === 0;
 }
-var checkElasticDefaultOperator = validate2218;
-function validate2218(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkElasticDefaultOperator = validate2219;
+function validate2219(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5285,11 +5299,11 @@ function validate2218(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2218.errors = vErrors;
+  validate2219.errors = vErrors;
   return errors === 0;
 }
-var checkElasticDf = validate2219;
-function validate2219(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkElasticDf = validate2220;
+function validate2220(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5299,7 +5313,7 @@ function validate2219(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2219.errors = vErrors;
+  validate2220.errors = vErrors;
   return errors === 0;
 }
 var checkElasticDuration = validate2308;
@@ -5429,8 +5443,8 @@ function validate2309(data, { instancePath = "", parentData, parentDataProperty,
   validate2309.errors = vErrors;
   return errors === 0;
 }
-var checkElasticFilterPath = validate2220;
-function validate2220(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkElasticFilterPath = validate2221;
+function validate2221(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5440,7 +5454,7 @@ function validate2220(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2220.errors = vErrors;
+  validate2221.errors = vErrors;
   return errors === 0;
 }
 var checkElasticFlag = validate2313;
@@ -5458,8 +5472,8 @@ function validate2313(data, { instancePath = "", parentData, parentDataProperty,
   validate2313.errors = vErrors;
   return errors === 0;
 }
-var checkElasticId = validate2221;
-function validate2221(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkElasticId = validate2222;
+function validate2222(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5472,7 +5486,7 @@ function validate2221(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2221.errors = vErrors;
+  validate2222.errors = vErrors;
   return errors === 0;
 }
 var checkElasticInfo = validate2314;
@@ -5495,8 +5509,8 @@ function validate2315(data, { instancePath = "", parentData, parentDataProperty,
   validate2315.errors = vErrors;
   return errors === 0;
 }
-var checkElasticQ = validate2222;
-function validate2222(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkElasticQ = validate2223;
+function validate2223(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5506,11 +5520,11 @@ function validate2222(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2222.errors = vErrors;
+  validate2223.errors = vErrors;
   return errors === 0;
 }
-var checkElasticSize = validate2223;
-function validate2223(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkElasticSize = validate2224;
+function validate2224(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -5524,11 +5538,11 @@ function validate2223(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "format", params: { format: "int32" }, message: 'must match format "' + "int32" + '"' });
     }
   }
-  validate2223.errors = vErrors;
+  validate2224.errors = vErrors;
   return errors === 0;
 }
-var checkElasticSource = validate2224;
-function validate2224(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkElasticSource = validate2225;
+function validate2225(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5538,11 +5552,11 @@ function validate2224(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2224.errors = vErrors;
+  validate2225.errors = vErrors;
   return errors === 0;
 }
-var checkElasticTrackTotalHits = validate2225;
-function validate2225(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkElasticTrackTotalHits = validate2226;
+function validate2226(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5552,7 +5566,7 @@ function validate2225(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2225.errors = vErrors;
+  validate2226.errors = vErrors;
   return errors === 0;
 }
 var checkEntityTag = validate2316;
@@ -5587,8 +5601,8 @@ function validate2317(data, { instancePath = "", parentData, parentDataProperty,
   validate2317.errors = vErrors;
   return errors === 0;
 }
-var checkExportPlansQueryState = validate2226;
-function validate2226(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkExportPlansQueryState = validate2227;
+function validate2227(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   const _errs1 = errors;
@@ -5639,11 +5653,11 @@ function validate2226(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "array" }, message: "must be array" });
   }
-  validate2226.errors = vErrors;
+  validate2227.errors = vErrors;
   return errors === 0;
 }
-var checkFieldPaths = validate2227;
-function validate2227(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkFieldPaths = validate2228;
+function validate2228(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5656,11 +5670,11 @@ function validate2227(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2227.errors = vErrors;
+  validate2228.errors = vErrors;
   return errors === 0;
 }
-var checkFindPlacesQueryLimit = validate2228;
-function validate2228(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkFindPlacesQueryLimit = validate2229;
+function validate2229(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -5674,7 +5688,7 @@ function validate2228(data, { instancePath = "", parentData, parentDataProperty,
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
   }
-  validate2228.errors = vErrors;
+  validate2229.errors = vErrors;
   return errors === 0;
 }
 var checkFindings = validate2318;
@@ -5935,8 +5949,8 @@ function validate2318(data, { instancePath = "", parentData, parentDataProperty,
   validate2318.errors = vErrors;
   return errors === 0;
 }
-var checkGetDrugNames200ContentEncoding = validate2229;
-function validate2229(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNames200ContentEncoding = validate2230;
+function validate2230(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data !== "string") {
@@ -5945,11 +5959,11 @@ function validate2229(data, { instancePath = "", parentData, parentDataProperty,
   if (data !== "gzip") {
     errors = (vErrors ??= []).push({ instancePath, keyword: "const", params: { allowedValue: "gzip" }, message: "must be equal to constant" });
   }
-  validate2229.errors = vErrors;
+  validate2230.errors = vErrors;
   return errors === 0;
 }
-var checkGetDrugNamesHeaderAcceptEncoding = validate2230;
-function validate2230(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetDrugNamesHeaderAcceptEncoding = validate2231;
+function validate2231(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (typeof data === "string") {
@@ -5959,11 +5973,11 @@ function validate2230(data, { instancePath = "", parentData, parentDataProperty,
   } else {
     errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
-  validate2230.errors = vErrors;
+  validate2231.errors = vErrors;
   return errors === 0;
 }
-var checkGetManifestQueryLimit = validate2231;
-function validate2231(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
+var checkGetManifestQueryLimit = validate2232;
+function validate2232(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
   let errors = 0;
   if (!(typeof data == "number" && (!(data % 1) && !isNaN(data)) && isFinite(data))) {
@@ -5976,20 +5990,6 @@ function validate2231(data, { instancePath = "", parentData, parentDataProperty,
     if (data < 1 || isNaN(data)) {
       errors = (vErrors ??= []).push({ instancePath, keyword: "minimum", params: { comparison: ">=", limit: 1 }, message: "must be >= 1" });
     }
-  }
-  validate2231.errors = vErrors;
-  return errors === 0;
-}
-var checkGetMarketHeaderChangeToken = validate2232;
-function validate2232(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
-  let vErrors = null;
-  let errors = 0;
-  if (typeof data === "string") {
-    if (data.length > 65536 && func0(data) > 65536) {
-      errors = (vErrors ??= []).push({ instancePath, keyword: "maxLength", params: { limit: 65536 }, message: "must NOT have more than 65536 characters" });
-    }
-  } else {
-    errors = (vErrors ??= []).push({ instancePath, keyword: "type", params: { type: "string" }, message: "must be string" });
   }
   validate2232.errors = vErrors;
   return errors === 0;
@@ -33001,6 +33001,7 @@ var checkConsumers2 = /* @__PURE__ */ listFaults(checkConsumers, patternWords);
 var checkCounty2 = /* @__PURE__ */ listFaults(checkCounty, patternWords);
 var checkCreatePlanQueryIsDryRun2 = /* @__PURE__ */ listFaults(checkCreatePlanQueryIsDryRun, patternWords);
 var checkCreateQuote200CacheControl2 = /* @__PURE__ */ listFaults(checkCreateQuote200CacheControl, patternWords);
+var checkCreateTransactionHeaderChangeToken2 = /* @__PURE__ */ listFaults(checkCreateTransactionHeaderChangeToken, patternWords);
 var checkCustomWords2 = /* @__PURE__ */ listFaults(checkCustomWords, patternWords);
 var checkDay2 = /* @__PURE__ */ listFaults(checkDay, patternWords);
 var checkDeadLetter2 = /* @__PURE__ */ listFaults(checkDeadLetter, patternWords);
@@ -33033,7 +33034,6 @@ var checkFindings2 = /* @__PURE__ */ listFaults(checkFindings, patternWords);
 var checkGetDrugNames200ContentEncoding2 = /* @__PURE__ */ listFaults(checkGetDrugNames200ContentEncoding, patternWords);
 var checkGetDrugNamesHeaderAcceptEncoding2 = /* @__PURE__ */ listFaults(checkGetDrugNamesHeaderAcceptEncoding, patternWords);
 var checkGetManifestQueryLimit2 = /* @__PURE__ */ listFaults(checkGetManifestQueryLimit, patternWords);
-var checkGetMarketHeaderChangeToken2 = /* @__PURE__ */ listFaults(checkGetMarketHeaderChangeToken, patternWords);
 var checkGetMarketPathPlanYear2 = /* @__PURE__ */ listFaults(checkGetMarketPathPlanYear, patternWords);
 var checkGetPlan200CacheControl2 = /* @__PURE__ */ listFaults(checkGetPlan200CacheControl, patternWords);
 var checkGetPlanQueryAsOf2 = /* @__PURE__ */ listFaults(checkGetPlanQueryAsOf, patternWords);
@@ -33138,6 +33138,7 @@ export {
   checkCounty2 as checkCounty,
   checkCreatePlanQueryIsDryRun2 as checkCreatePlanQueryIsDryRun,
   checkCreateQuote200CacheControl2 as checkCreateQuote200CacheControl,
+  checkCreateTransactionHeaderChangeToken2 as checkCreateTransactionHeaderChangeToken,
   checkCustomWords2 as checkCustomWords,
   checkDay2 as checkDay,
   checkDeadLetter2 as checkDeadLetter,
@@ -33170,7 +33171,6 @@ export {
   checkGetDrugNames200ContentEncoding2 as checkGetDrugNames200ContentEncoding,
   checkGetDrugNamesHeaderAcceptEncoding2 as checkGetDrugNamesHeaderAcceptEncoding,
   checkGetManifestQueryLimit2 as checkGetManifestQueryLimit,
-  checkGetMarketHeaderChangeToken2 as checkGetMarketHeaderChangeToken,
   checkGetMarketPathPlanYear2 as checkGetMarketPathPlanYear,
   checkGetPlan200CacheControl2 as checkGetPlan200CacheControl,
   checkGetPlanQueryAsOf2 as checkGetPlanQueryAsOf,

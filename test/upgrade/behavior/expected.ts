@@ -28,6 +28,8 @@ export const expectedSince: Record<string, Record<string, (difference: Differenc
       request === 'POST /v1/search' && at === '/headers/search-advice' && before === undefined,
   },
   '942ca02d': {
+    "a dry run's token is never older than the request's": ({ request, at }) =>
+      request === 'POST /v1/transactions?isDryRun=true' && at === '/headers/change-token',
     'a range finds timestamps': inAnswerTo('timestamp', moreHits),
     'a text of digits has words': inAnswerTo('digits', moreHits),
     'a number in quotation marks finds that number': inAnswerTo('quotedNumber', moreHits),
@@ -39,4 +41,8 @@ export const expectedSince: Record<string, Record<string, (difference: Differenc
 };
 
 /** Releases that miss a client's write after these requests. Today's code must miss none. */
-export const missesWritesAfter: Record<string, RegExp> = { '6a2ec5f1': /^GET \/v1\/markets\/\w+\/\d+$/ };
+export const missesWritesAfter: Record<string, RegExp> = {
+  '6a2ec5f1': /^GET \/v1\/markets\/\w+\/\d+$/,
+  // This is the last of the reads that include a dry run.
+  '942ca02d': /^GET \/v1\/change-sets$/,
+};
