@@ -48,9 +48,8 @@ export function nodeCommand(instance: Instance, name: string, options: readonly 
     '-Xmx384m',
     '-XX:+UseSerialGC',
     '-XX:+ExitOnOutOfMemoryError',
-    ...inlineLess,
-    // Most tests index too little to repay the optimizing compiler.
-    ...(process.env['NODE_ENV'] === 'test' ? ['-XX:TieredStopAtLevel=1'] : []),
+    // Tests index too little to repay the optimizing compiler.
+    ...(process.env['NODE_ENV'] === 'test' ? ['-XX:TieredStopAtLevel=1'] : inlineLess),
     `-Djava.io.tmpdir=${join(folder, 'tmp')}`,
     // Elasticsearch 7 installs a security manager, which Java 17 allows only with this option.
     '-Djava.security.manager=allow',

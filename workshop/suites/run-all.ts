@@ -1,4 +1,4 @@
-import { type Instance, nodeCountVariable, openInstance } from '../../local/instance.ts';
+import { type Instance, openInstance } from '../../local/instance.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { seconds } from '../../src/lib/terminal/print.ts';
 import { patience } from '../../test/support/patience.ts';
@@ -102,11 +102,8 @@ async function withInstance(
 ): Promise<void> {
   const begin = performance.now();
   console.log('── starting the test instance');
-  // The random searches of --all repay Java's optimizing compiler, if only one node has to run it.
-  const isOptimized = stage.choices.isAll && stage.env[nodeCountVariable] === '1';
-  const java = isOptimized && { ES_JAVA_OPTS: '-XX:TieredStopAtLevel=4' };
   // With this NODE_ENV, a response that violates the contract is an error.
-  const env = { ...settings, ...patience, ...java, ...stage.env, NODE_ENV: 'test' };
+  const env = { ...settings, ...patience, ...stage.env, NODE_ENV: 'test' };
   let hasStarted = false;
   try {
     await withOwnInstance(
