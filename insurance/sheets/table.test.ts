@@ -1,7 +1,7 @@
 import { expect, test } from 'bun:test';
 import { strToU8, zipSync } from 'fflate';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
-import { openTables } from './table.ts';
+import { openTables, openTablesWithLists } from './table.ts';
 
 const pack = (files: Record<string, string>, level: 0 | 6 = 6) =>
   zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])), { level });
@@ -65,5 +65,13 @@ test.each([
   [',', 'Plan,Type,States\nA,HMO,MN; WI; ND; SD\nB,PPO,MN; WI; ND; SD\n'],
   [',', 'Plan,Type,States\nA,HMO,MN; WI; ND; SD\nB,PPO,MN\n'],
 ])('neither a title nor a list in a cell hides the delimiter %j of %j', async (delimiter, text) => {
-  expect(await openTables(new File([text], 'table.csv'))).toMatchObject([{ delimiter }]);
+  expect(await openTablesWithLists(new File([text], 'table.csv'))).toMatchObject([{ delimiter }]);
 });
+
+test.each(['Doe, Jane, A;EE;March 14 1984;F\n', 'Doe, Jane, A;EE;3/14/1984;F\nDoe, John, B;SP;5/2/1983\n'])(
+  'a census keeps its delimiter although each line has two commas, with the rows %j',
+  async (rows) => {
+    const text = `Acme, Inc., census\nName (Last, First, MI);Role;Born;Sex\n${rows}`;
+    expect(await openTables(new File([text], 'census.csv'))).toMatchObject([{ delimiter: ';' }]);
+  },
+);

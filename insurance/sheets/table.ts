@@ -49,12 +49,24 @@ const maxInnerWorkbookBytes = 128 * 2 ** 20;
  *
  * @throws {ExplainedError} if the file is none of these, or damaged
  */
-export async function openTables(file: NamedFile): Promise<readonly Table[] | undefined> {
+export function openTables(file: NamedFile): Promise<readonly Table[] | undefined> {
+  return openFile(file, false);
+}
+
+/** Like `openTables`, but a cell may be a list, such as `MN; WI; ND`. A CSV file's delimiter is then less certain. */
+export function openTablesWithLists(file: NamedFile): Promise<readonly Table[] | undefined> {
+  return openFile(file, true);
+}
+
+async function openFile(file: NamedFile, mayHaveLists: boolean): Promise<readonly Table[] | undefined> {
   const name = nameOf(file);
   const entries = await openIfZip(file, name);
-  if (entries !== undefined) return await (isWorkbook(entries) ? openWorkbook : openArchive)(entries, name);
+  if (entries !== undefined)
+    return await (isWorkbook(entries)
+      ? openWorkbook(entries, name)
+      : openArchive(entries, name, mayHaveLists));
   const read = () => readChunks(file);
-  const delimiter = await sniffDelimiter(read(), name);
+  const delimiter = await sniffDelimiter(read(), name, mayHaveLists);
   return delimiter === undefined ? undefined : [await openCsv(read, name, delimiter)];
 }
 
@@ -88,7 +100,11 @@ async function openWorkbook(entries: readonly ZipEntry[], name: string): Promise
   return tables;
 }
 
-async function openArchive(entries: readonly ZipEntry[], archive: string): Promise<Table[]> {
+async function openArchive(
+  entries: readonly ZipEntry[],
+  archive: string,
+  mayHaveLists: boolean,
+): Promise<Table[]> {
   const tables: Table[] = [];
   for (const entry of entries) {
     const kind = findEntryKind(entry);
@@ -98,7 +114,8 @@ async function openArchive(entries: readonly ZipEntry[], archive: string): Promi
     if (kind === 'workbook') tables.push(...(await openInnerWorkbook(entry, name)));
     else if (kind === 'csv') {
       await verifyEntry(entry);
-      tables.push(await openCsv(entry.read, name, (await sniffDelimiter(entry.read(), name)) ?? ','));
+      const delimiter = await sniffDelimiter(entry.read(), name, mayHaveLists);
+      tables.push(await openCsv(entry.read, name, delimiter ?? ','));
     }
   }
   if (tables.length === 0)
@@ -161,7 +178,11 @@ async function* nameErrors<Item>(source: AsyncIterable<Item>, name: string): Asy
   }
 }
 
-async function sniffDelimiter(source: Chunks, name: string): Promise<string | undefined> {
+async function sniffDelimiter(
+  source: Chunks,
+  name: string,
+  mayHaveLists: boolean,
+): Promise<string | undefined> {
   const decoder = new TextDecoder();
   let text = '';
   for await (const chunk of nameErrors(toUtf8(source), name)) {
@@ -175,7 +196,10 @@ async function sniffDelimiter(source: Chunks, name: string): Promise<string | un
   }
   if (/^\s*[[{]/.test(text) || findJsonLine(text) !== undefined) return undefined;
   // A file whose lines are wholly in quotes is a table, too, so that its reader can say what is wrong with it.
-  return findDelimiter(text.replaceAll(/"[^"]*"/g, 'text')) ?? findDelimiter(text.replaceAll('"', ''));
+  return (
+    findDelimiter(text.replaceAll(/"[^"]*"/g, 'text'), mayHaveLists) ??
+    findDelimiter(text.replaceAll('"', ''), mayHaveLists)
+  );
 }
 
 const delimiters = [',', ';', '\t', '|'];
@@ -184,15 +208,16 @@ const countWords = (line: string, delimiter: string): number =>
   line.split(delimiter).filter((cell) => /^[a-z]/i.test(cell.trim())).length;
 
 /** Returns the delimiter that splits the most words in one of the first lines. Amounts have commas, too; a header has none. */
-function findDelimiter(text: string): string | undefined {
+function findDelimiter(text: string, mayHaveLists: boolean): string | undefined {
   const lines = text.trimStart().split(/\r?\n|\r/, maxRowsAboveHeader + 1);
   let best: { delimiter?: string; words: number } = { words: 1 };
   for (const delimiter of delimiters) {
     const words = Math.max(...lines.map((line) => countWords(line, delimiter)));
     if (words > best.words) best = { delimiter, words };
   }
-  if (best.delimiter === undefined || hasHeaderAndRows(lines, best.delimiter)) return best.delimiter;
-  // A long list in one cell, such as `MN; WI; ND`, can have more words than the header.
+  if (!mayHaveLists || best.delimiter === undefined || hasHeaderAndRows(lines, best.delimiter))
+    return best.delimiter;
+  // A long list in one cell can have more words than the header.
   const [header = ''] = lines;
   const wordsToBeat = Math.max(2, countWords(header, best.delimiter));
   return (
