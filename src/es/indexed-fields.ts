@@ -81,7 +81,7 @@ export class IndexedFields {
   }
 
   /**
-   * Call this after a read that has relied on `hasNow`, because a rollback may have switched to an earlier version's
+   * Call this after a read that has relied on a group, because a rollback may have switched to an earlier version's
    * index in between. It counts nothing unless a rebuild is running or the index is empty. Throws `Failure('unavailable')`.
    */
   async confirm(group: FieldGroup, bounds: Bounds): Promise<void> {
@@ -89,7 +89,10 @@ export class IndexedFields {
     throw new Failure('unavailable', 'The search index has just been replaced. Retry.', { retryAfterS: 1 });
   }
 
-  /** Throws `Failure('unavailable')` if some plan lacks fields that a search needs. Pass the search's `Compilation`. */
+  /**
+   * Throws `Failure('unavailable')` if some plan lacks fields that a search needs. Pass the search's `Compilation`.
+   * After the search, call this again, or `confirm`.
+   */
   async require(used: UsedFields, bounds: Bounds): Promise<void> {
     if (groups.every((group) => !used[group]?.size || this.#isKnown(group))) return;
     const names = new Set((await this.#findLacking(bounds)).flatMap((group) => [...(used[group] ?? [])]));

@@ -19,7 +19,9 @@ const client = openSearch([elasticsearch], 60_000, stack.names);
 atEnd(() => client.close());
 await redis.hset(state, { store: 'own', live: index, epoch: 1 });
 await ensureGeneration(client, { index, store: 'own', shards: 1 });
-const proxy = holdSearches(/renewsOn/);
+// The request that opens a point in time has no body.
+const held = /renewsOn|^$/;
+const proxy = holdSearches(held, /\/_(search|pit)$/);
 const { url: base } = await stack.start('api', { ELASTICSEARCH_URLS: proxy.url });
 
 async function write(name: string, changes = {}): Promise<void> {
@@ -167,24 +169,26 @@ test('lists use custom fields in an index of 1.5.0 but not of 1.4.0, and neither
   expect(proxy.searches.join()).toContain('"entries.keyword"');
 });
 
-/** Takes the current forms from the index after the API has seen them, and before its search arrives. */
-async function askDuringRollback(method: string, path: string, body?: object): Promise<Response> {
+const asIn15 = { hasEntryForms: undefined };
+const asIn13 = { ...asIn15, hasNestedValues: undefined, planCostShares_deductible: undefined };
+
+/** Takes fields from the index after the API has seen them, and before its search arrives. */
+async function askDuringRollback(method: string, path: string, body?: object, from = {}, to = asIn15) {
   await redis.hset(state, 'rebuild', 7);
-  await write('b');
+  await write('b', from);
+  // After this list, the API knows of the rebuild, so that only the lost fields can change its answer.
+  await call('GET', '/v1/plans', { base });
   proxy.searches.length = 0;
   const release = proxy.hold();
   const answer = call(method, path, { base, body });
-  await until('the search is held', 60_000, async () => proxy.searches.join().includes('renewsOn'));
-  await write('b', { hasEntryForms: undefined });
+  await until('the search is held', 60_000, async () => proxy.searches.some((sent) => held.test(sent)));
+  await write('b', to);
   release();
   return answer.finally(() => redis.multi().hdel(state, 'rebuild').hincrby(state, 'epoch', 1).exec());
 }
 
 test('a search that a rollback overtakes is repeated in the earlier forms', async () => {
   const body = { size: 0, query: { range: { 'custom.renewsOn': { gte: '2027-01-01' } } } };
-  // After this list, the API knows of the rebuild, so that only the lost forms can make it search again.
-  await redis.hset(state, 'rebuild', 7);
-  await call('GET', '/v1/plans', { base });
   expect((await askDuringRollback('POST', '/v1/elastic/plans/_search', body)).status).toBe(200);
   expect(proxy.searches.join()).toMatch(/"entries\.instant".*"entries\.date"/);
 });
@@ -195,6 +199,24 @@ test.each(['/v1/plans?custom=renewsOn>=2027-01-01', '/v1/elastic/plans/_field_ca
     expect((await askDuringRollback('GET', path)).status).toBe(503);
   },
 );
+
+test('a point in time gets 503 if a rollback overtakes it', async () => {
+  expect((await askDuringRollback('POST', '/v1/elastic/plans/_pit?keep_alive=1m')).status).toBe(503);
+});
+
+const heldSort = { ...byDeductible, query: { term: { planType: 'renewsOn' } } };
+
+test.each([
+  ['GET', '/v1/plans?custom=renewsOn>=2027-01-01', undefined],
+  ['POST', '/v1/search', heldSort],
+  ['POST', '/v1/search', { ...heldSort, ...paged }],
+  ['POST', '/v1/elastic/plans/_search', heldSort],
+  ['POST', '/v1/elastic/plans/_pit?keep_alive=1m', undefined],
+])('%s %s with %j gets 503 if a rollback to 1.3.0 overtakes it', async (method, path, body) => {
+  const { status } = await askDuringRollback(method, path, body, asIn15, asIn13);
+  await write('b', asIn15);
+  expect(status).toBe(503);
+});
 
 test('the counts for warnings are remembered until the next write, but not while one is pending', async () => {
   const ask = async () => {

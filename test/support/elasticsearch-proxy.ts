@@ -71,14 +71,14 @@ export function changeSearchResults(change: (result: unknown) => void): FailingP
 }
 
 /** Records all searches. After `hold`, those that match wait until the function that it returns is called. */
-export function holdSearches(pattern: RegExp) {
+export function holdSearches(pattern: RegExp, paths = /\/_search$/) {
   const searches: string[] = [];
   let gate = Promise.resolve();
   const { url } = startProxy(async (body) => {
     searches.push(body.toString());
     if (pattern.test(body.toString())) await gate;
     return undefined;
-  }, /\/_search$/);
+  }, paths);
   const hold = () => {
     const { promise, resolve } = Promise.withResolvers<void>();
     gate = promise;

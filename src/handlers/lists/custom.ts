@@ -1,6 +1,7 @@
 /** A list's conditions and sort on custom fields. They are compiled as `terms`, `range`, and `sort` are in a search. */
 import type { Query, Search } from '../../es/client.ts';
 import { currentForms, type EntryForms, earlierForms } from '../../es/entry-forms.ts';
+import type { FieldGroup } from '../../es/indexed-fields.ts';
 import { anyOf } from '../../es/lists/clauses.ts';
 import type { PlanFilter } from '../../es/lists/plan-filter.ts';
 import type { PageBounds } from '../../es/pages.ts';
@@ -28,8 +29,8 @@ export async function compileCustom(
 ): Promise<{
   readonly filter?: Pick<PlanFilter, CustomParameter>;
   readonly order?: CustomOrder | undefined;
-  /** Whether the index must still have the current forms after the list has been read. */
-  readonly usesCurrentForms?: boolean;
+  /** The fields that the index must still have after the list has been read. */
+  readonly needs?: FieldGroup;
 }> {
   const findsWords = customWords === 'true' && q !== undefined;
   if (custom === undefined && customSort === undefined && !findsWords) return {};
@@ -41,7 +42,7 @@ export async function compileCustom(
     customSort: order && toSortClause(toEntry(order), toEntry(order), { order: order.order }, forms),
     customWords: findsWords ? {} : undefined,
   };
-  return { filter, order, usesCurrentForms: forms === currentForms };
+  return { filter, order, needs: forms === currentForms ? 'entryForms' : 'newestFields' };
 }
 
 const toEntry = ({ name }: { readonly name: string }) => `custom.${name}`;

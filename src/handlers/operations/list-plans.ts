@@ -70,7 +70,7 @@ export const listPlans: Handlers<InsuredContext>['listPlans'] = async (request, 
   )
     unmatched.push('custom');
   await confirmComplete();
-  if (compiled.usesCurrentForms) await context.search.fields.confirm('entryForms', bounds);
+  if (compiled.needs) await context.search.fields.confirm(compiled.needs, bounds);
   const nextCursor = customOrder
     ? encodeCustomPlace(customOrder, found)
     : end && encodeCursor(toList(sort), JSON.stringify(end));

@@ -52,6 +52,8 @@ export const searchPlans: Handlers<Context>['searchPlans'] = async (request, con
   const isPaged = givenCursor !== undefined || (body.paged === true && readSize(body) > 0);
   if (!isPaged) {
     const found = await context.refills.readComplete(org, () => requireFields().then(() => find()));
+    // A rollback may have switched to an earlier version's index meanwhile.
+    await requireFields();
     return toAnswer(cursorOwner, compilation, found);
   }
   const confirmComplete = await context.refills.requireComplete(org);
@@ -61,6 +63,7 @@ export const searchPlans: Handlers<Context>['searchPlans'] = async (request, con
   try {
     const found = await find(page);
     await confirmComplete();
+    if (givenCursor === undefined) await requireFields();
     return toAnswer(cursorOwner, compilation, found, await turnPage(context, cursorOwner, page, found));
   } catch (error) {
     const isGone = error instanceof PointInTimeGoneError;

@@ -101,9 +101,10 @@ export async function find(reader: Reader, body: JsonObject, options: FindOption
       throw incomplete('the revision of a hit has been erased or is being replaced');
     return { ...searched, warnings: [...searched.warnings, ...advice, ...searched.search.warnings] };
   });
-  // A rollback may have switched to an earlier version's index meanwhile, in which the current forms find nothing.
-  const needsCurrentIndex =
-    snapshot === undefined && usual.compilation.entries.length > 0 && forms === currentForms;
+  if (snapshot !== undefined) return result;
+  // A rollback may have switched to an earlier version's index meanwhile, in which newer fields and forms find nothing.
+  await fields.require(result.search.compilation, bounds);
+  const needsCurrentIndex = usual.compilation.entries.length > 0 && forms === currentForms;
   if (needsCurrentIndex && !(await fields.hasNow('entryForms', bounds))) return find(reader, body, options);
   return result;
 }

@@ -76,7 +76,7 @@ export async function withNewSnapshot(
   const openedAtMs = Date.now();
   try {
     await confirmComplete();
-    if (hasEntryForms) await fields.confirm('entryForms', toBounds(reader));
+    await fields.confirm(hasEntryForms ? 'entryForms' : 'newestFields', toBounds(reader));
     return await use({
       ...cursor,
       hasEntryForms,
