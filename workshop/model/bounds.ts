@@ -31,6 +31,8 @@ export const minimal = {
   bulkByDocument: false,
   /** Searches see writes only after a refresh. */
   refreshes: false,
+  /** Also check that a plan advances if it is edited during every write. */
+  endlessEdits: false,
   antiEntropy: false,
   /** Unnecessary repairs, because anti-entropy compared Redis and the index at different times. */
   needlessRepairs: 0,

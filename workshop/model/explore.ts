@@ -3,6 +3,7 @@ import { actions, fairActions } from './actions/all.ts';
 import { Codec } from './codec.ts';
 import { broken } from './invariants.ts';
 import { comesToRest, isAtRest, isIdle, isLeftBehind, wrongAtRest } from './rest.ts';
+import { findStarvation } from './starvation.ts';
 import { initialState } from './state.ts';
 
 export interface Fault {
@@ -74,7 +75,7 @@ export function explore(model: Model, { maxStates = Number.POSITIVE_INFINITY, on
       const next = codec.encode(scratch);
       if (states.has(next)) continue;
       states.set(next, here);
-      const what = broken(scratch, model);
+      const what = broken(scratch, model) ?? findStarvation(scratch, model, fairMoves);
       if (what !== undefined) return faultAt(next, what);
       if (isAtRest(scratch, model)) {
         atRest++;

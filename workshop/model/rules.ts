@@ -17,6 +17,23 @@ export const rules = {
     'a plan that changed during its write is pending from R + 1, not from its present revision',
     'forgotten deletes',
   ],
+  overtakenAdvances: [
+    'the write of a plan that has changed meanwhile raises its score, and ends its backfill',
+    'endless edits',
+  ],
+  overtakenKeepsNewerRepair: [
+    'the write of a plan that has changed meanwhile ends only the repair that it has read',
+    'forgotten deletes',
+  ],
+  repairAfterRemoval: ['a plan that lost an object during its write is repaired', 'forgotten deletes'],
+  repairAfterNewerMark: [
+    'a plan is repaired if a later revision was marked first, whose removals may be forgotten',
+    'forgotten by both',
+  ],
+  repairWithoutSearchable: [
+    'a changed plan without a searchable revision is repaired, because its deletion may be forgotten',
+    'forgotten by both',
+  ],
   pendingOldest: ['a commit keeps an older pending score (NX)', 'forgotten deletes'],
   refreshBeforeMark: ['the index is refreshed before a plan is marked', 'visibility'],
   leavingAtItsRevision: [
@@ -39,8 +56,14 @@ export const rules = {
     'a redelivered message deletes all removed objects that are remembered',
     'forgotten deletes',
   ],
-  retryDeletesAll: ['so does a retry after a bulk that may have been applied', 'bulks that fail'],
-  retriedDeletesAll: ['so does a message from a retry queue', 'refused content, forgotten deletes'],
+  retryDeletesAll: [
+    'a retry after a bulk that may have been applied deletes all removed objects',
+    'bulks that fail',
+  ],
+  retriedDeletesAll: [
+    'a message from a retry queue deletes all removed objects',
+    'refused content, forgotten deletes',
+  ],
   onlyCompleteMarked: ['only plans whose own part of the bulk is complete are marked', 'batch in parts'],
   writtenBeforeRefresh: [
     'a plan that was written after a refresh began waits for the next refresh',

@@ -109,6 +109,10 @@ const table: Readonly<Record<string, readonly [about: string, bounds: Partial<Bo
     { ...hostile, consumers: 2, antiEntropy: true, tampers: 1 },
   ],
   rebuild: ['a rebuild while plans are written', { ...hostile, consumers: 2, rebuilds: 1 }],
+  'endless edits': [
+    'a plan is edited during each of its writes, also during a repair and a rebuild',
+    { commits: 3, rebuilds: 1, needlessRepairs: 1, endlessEdits: true },
+  ],
   'rebuild of two plans': ['a rebuild while a child moves', { plans: 2, consumers: 2, rebuilds: 1 }],
   'rebuild, refused content': [
     'a rebuild with a plan that the index rejects',

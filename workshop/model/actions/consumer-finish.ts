@@ -182,16 +182,29 @@ function markPlan(redis: Redis, plan: Plan, inFlight: InFlight, rules: Rules): v
   if (same.revision && same.epoch) return;
 
   const afterwards = rules.scoreAfter || plan.revision === 0 ? after(inFlight.revision) : plan.revision;
-  const isTold = inFlight.refusedByNext === 0 || !rules.lateRejectionKeepsSearchable;
-  if (same.epoch && same.token && isTold) {
-    if (plan.searchable < inFlight.revision && inFlight.revision <= plan.revision) {
-      plan.searchable = inFlight.revision;
-      if (inFlight.token === 0 && plan.pending !== 0 && plan.pending <= inFlight.revision) {
-        plan.pending = afterwards;
-      }
-    }
+  const needsRepair = !same.epoch || mayHaveRestored(plan, inFlight.revision, rules);
+  const isAccepted = inFlight.refusedByNext === 0 || !rules.lateRejectionKeepsSearchable;
+  // The lowest score means that the index may lack the plan, which only the requested repair can rule out. This
+  // matters only after outside changes to the index, which suspend the invariants, so it is not listed in `rules`.
+  const isTrusted = same.token || plan.pending > lowestScore;
+  if (same.epoch && isAccepted && isTrusted && inFlight.revision < plan.revision && rules.overtakenAdvances) {
+    plan.searchable = Math.max(plan.searchable, inFlight.revision);
+    if (plan.pending !== 0 && plan.pending <= inFlight.revision) plan.pending = afterwards;
+    if (same.token || !rules.overtakenKeepsNewerRepair) plan.token = 0;
+    plan.backfill = 0;
   }
-  // The bulk may have been executed after a newer one, and restored objects that it deleted: request a repair.
+  if (!needsRepair) return;
   lowerPending(plan, same.epoch ? afterwards : lowestScore);
   plan.token = freshToken;
+}
+
+/** Whether the write of an earlier revision may have restored an object that a later write had deleted. */
+function mayHaveRestored(plan: Plan, written: number, rules: Rules): boolean {
+  return (
+    (rules.repairAfterRemoval && plan.leaving.some((removedAt) => removedAt > written)) ||
+    (rules.repairAfterNewerMark && plan.searchable > written) ||
+    (rules.repairWithoutSearchable && plan.searchable === 0) ||
+    // Redis has lost the revision. Anti-entropy would also find that, so this is no rule of its own.
+    written > plan.revision
+  );
 }
