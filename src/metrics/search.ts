@@ -17,7 +17,7 @@ export function measureReplicas(metrics: Metrics, count: () => Promise<number | 
 export function measureSearch(metrics: Metrics) {
   const marks = metrics.counters(
     'planbase_marks_total',
-    'Plans marked after they were written, by result: done, kept (a newer repair is requested), repair (the plan has changed, and a repair was requested), failed.',
+    'Plans marked after they were written, by result: done, kept (a newer revision or repair is waiting), repair (the write may have left the index wrong, so a repair was requested), failed.',
     ['result'],
   );
   for (const result of ['done', 'kept', 'repair', 'failed']) marks.with({ result });

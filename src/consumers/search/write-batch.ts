@@ -160,8 +160,8 @@ async function settlePlans(
     try {
       const outcome = conflicts.length > 0 ? await rewriteAbove(store, snapshot, conflicts) : undefined;
       if (outcome === 'rewritten') continue;
-      // A plan that has changed meanwhile counts as written: its mark requests a repair, because this bulk may have
-      // arrived after a newer one.
+      // A plan that has changed meanwhile counts as written: its mark requests a repair if this bulk may have
+      // restored a removed object.
       if (typeof outcome === 'object') reasons.set(outcome.index, outcome.reason);
       const reason = reasons.get(snapshot.live);
       if (reason !== undefined) {

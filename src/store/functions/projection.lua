@@ -118,6 +118,37 @@ local function fail(plan, found, seen)
   return true
 end
 
+-- Returns whether the write of an earlier revision may have restored an object that a later write had deleted. Removals
+-- are remembered only until they are searchable, and a deleted plan is forgotten with all of them. So `leaving` proves
+-- nothing if a later revision is searchable already, or if the plan may have been forgotten and created again.
+local function may_have_restored(plan, found, written)
+  local searchable = tonumber(found.searchable)
+  return searchable == 0 or searchable > written or written > tonumber(found.revision) or
+    redis.call('ZCOUNT', leaving_key(plan), '(' .. digits(written), '+inf') > 0
+end
+
+-- Records that every generation has an earlier revision of the plan. Clients and rebuilds then stop waiting for that
+-- revision, so they make progress even if the plan changes during every write.
+local function advance(plan, found, seen)
+  local written = tonumber(seen.revision)
+  local score = tonumber(redis.call('ZSCORE', PENDING, plan) or 0)
+  -- A score of 0 means that the index may lack the plan, which only the requested repair can rule out.
+  if score == 0 and not found.same_token then return end
+  if tonumber(found.searchable) < written then set_fields(plan, found, 'searchable', seen.revision) end
+  if score <= written then
+    -- The new score is not the current revision, because a wait for a revision in between would end too early.
+    local next_revision = digits(written + 1)
+    set_pending(plan, found.org, 'XX', next_revision)
+    for org in string.gmatch(text(found.former), '[^\n]+') do set_pending(plan, org, 'XX', next_revision) end
+  end
+  finish_claim(plan, seen.claim)
+  if found.same_token then
+    redis.call('HDEL', REPAIR, plan)
+  elseif found.token ~= '' then
+    request_write(plan)
+  end
+end
+
 local function mark_one(seen, state, now_ms)
   local plan = seen.plan
   local found = compare(plan, seen, state.epoch)
@@ -137,20 +168,12 @@ local function mark_one(seen, state, now_ms)
   -- A repair was requested meanwhile, for which the plan stays pending.
   if found.same_revision and found.same_epoch then return 'kept' end
 
-  local bulk_revision = tonumber(seen.revision)
-  local next_revision = digits(bulk_revision + 1)
+  local written = tonumber(seen.revision)
+  local needs_repair = not found.same_epoch or may_have_restored(plan, found, written)
   -- `reason` means that the next generation has rejected the plan, and lacks it.
-  if found.same_epoch and found.same_token and not seen.reason and tonumber(found.searchable) < bulk_revision and
-    bulk_revision <= tonumber(revision) then
-    set_fields(plan, found, 'searchable', seen.revision)
-    local waiting = redis.call('ZSCORE', PENDING, plan)
-    -- Not the current revision: a wait for a revision in between would end too early.
-    if waiting and seen.token == '' and tonumber(waiting) <= bulk_revision then
-      set_pending(plan, found.org, 'XX', next_revision)
-    end
-  end
-  -- The bulk may have arrived after a newer one, and restored documents that the newer one had deleted.
-  set_pending(plan, found.org, 'LT', found.same_epoch and next_revision or '0')
+  if found.same_epoch and not seen.reason and written < tonumber(revision) then advance(plan, found, seen) end
+  if not needs_repair then return 'kept' end
+  set_pending(plan, found.org, 'LT', found.same_epoch and digits(written + 1) or '0')
   redis.call('HSET', REPAIR, plan, digits(next_number()))
   request_write(plan)
   return 'repair'
@@ -159,8 +182,8 @@ end
 -- ARGV: JSON of [{plan, revision, epoch, token, claim?, reason?, deliveredAgoMs?, indexedAgoMs?}]. Marks plans that are
 -- searchable in the state that was read. `reason`: why the next generation rejected the plan. Returns for each:
 --   done    the plan is no longer pending
---   kept    a repair was requested meanwhile
---   repair  the plan has changed, and a repair was requested
+--   kept    the plan stays pending for a newer revision, or for a repair that was requested meanwhile
+--   repair  the write may have left the index wrong, so a repair was requested
 --   failed  the next generation is about to be live, so its rejection counts
 function api.mark(_, args)
   local fields = redis.call('HMGET', STATE, 'epoch', 'rebuild', 'closed')

@@ -118,7 +118,7 @@ export function newestGeneration({ live, next }: Pick<PlanSnapshot, 'live' | 'ne
 }
 
 /**
- * The result of a mark. `done`: the plan is no longer pending; `kept`: a newer repair of the plan is requested;
+ * The result of a mark. `done`: the plan is no longer pending; `kept`: it waits for a newer revision or repair;
  * `repair`: a repair was requested; `failed`: the plan is marked as failed, because the generation that is about to be
  * live rejected it.
  */

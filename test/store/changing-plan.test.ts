@@ -1,0 +1,103 @@
+import { beforeEach, expect, test } from 'bun:test';
+import { replaceLive } from '../../src/store/indexing/index-loss.ts';
+import { mark } from '../../src/store/indexing/projection.ts';
+import { requestRepairs } from '../../src/store/indexing/repair.ts';
+import { claim } from '../support/store.ts';
+import { startStore } from './own-store.ts';
+
+const { store, create, replace, remove, read, indexing, markPlans, startRebuild } = await startStore();
+const readScore = (key = 'pending:org:o') => store.redis.zscore(`{planbase}:${key}`, 'p');
+const after = ({ revision }) => String(Number(revision) + 1);
+const listClaimable = async () => (await claim(store, 10, 60_000)).plans;
+let edits = 0;
+const edit = (objects = ['p', 'a', 'b']) =>
+  replace('p', { body: `{"edit":${++edits}}`, objects, ifMatch: '*' });
+
+beforeEach(async () => {
+  await replaceLive(store, {}, []);
+  await create('p', { objects: ['p', 'a', 'b'] });
+  await markPlans('p');
+  await edit();
+});
+
+test('a plan that is edited during every write advances without a repair', async () => {
+  for (let round = 0; round < 3; round++) {
+    const written = await read('p');
+    await edit();
+    expect(await mark(store, [written])).toEqual(['kept']);
+    expect(await readScore()).toBe(after(written));
+    expect(await indexing('p')).toMatchObject({ state: 'pending', searchable: Number(written.revision) });
+  }
+  expect(await listClaimable()).toEqual([]);
+});
+
+test('a plan that loses an object with every edit is repaired, and advances under overlapping writes', async () => {
+  const first = await read('p');
+  await edit(['p', 'a']);
+  const second = await read('p');
+  await edit(['p']);
+  for (const written of [first, second]) {
+    expect(await mark(store, [written])).toEqual(['repair']);
+    expect(await readScore()).toBe(after(written));
+  }
+  expect(await listClaimable()).toEqual(['p']);
+});
+
+test('a repair ends although its plan was edited meanwhile', async () => {
+  await requestRepairs(store, ['p']);
+  const written = await read('p');
+  await edit();
+  await mark(store, [written]);
+  expect(await readScore()).toBe(after(written));
+  expect((await read('p')).token).toBe('');
+  expect(await listClaimable()).toEqual([]);
+});
+
+test('a write that began before a repair was requested neither ends it nor advances the plan', async () => {
+  const written = await read('p');
+  await requestRepairs(store, ['p']);
+  await edit();
+  await mark(store, [written]);
+  expect(await readScore()).toBe('0');
+  expect(await listClaimable()).toEqual(['p']);
+});
+
+test('a write that advances a plan keeps the repair that an earlier write has caused', async () => {
+  const first = await read('p');
+  await edit(['p']);
+  const second = await read('p');
+  await edit(['p']);
+  expect(await mark(store, [first, second])).toEqual(['repair', 'kept']);
+  expect((await read('p')).token).not.toBe('');
+  expect(await listClaimable()).toEqual(['p']);
+});
+
+test('a write that is marked after a later one causes a repair', async () => {
+  const written = await read('p');
+  await edit();
+  await markPlans('p');
+  expect(await mark(store, [written])).toEqual(['repair']);
+});
+
+test.each([
+  ['ends once the next generation has one of its revisions', undefined, null],
+  ['stays if the next generation has rejected it', 'no good', '0'],
+])('the backfill of a changing plan %s', async (_, refusedByNext, score) => {
+  await startRebuild();
+  const held = await claim(store, 10, 60_000);
+  expect(held.plans).toEqual(['p']);
+  const written = await read('p');
+  await edit();
+  await mark(store, [{ ...written, claim: held.claim, refusedByNext }]);
+  expect(await readScore('backfill')).toBe(score);
+});
+
+test('a changing plan does not hold up the organization that had its ID before', async () => {
+  await remove('p');
+  await store.redis.del('{planbase}:reserved');
+  await create('p', { org: 'other' });
+  const written = await read('p');
+  await replace('p', { org: 'other', body: '{"edit":0}', ifMatch: '*' });
+  await mark(store, [written]);
+  expect(await readScore()).toBe(after(written));
+});
