@@ -7,6 +7,7 @@ import {
   isConnectionFault,
   outcomeUnknown,
   replyError,
+  storeBusy,
   unavailable,
   wasNeverSent,
   wasRedirected,
@@ -95,7 +96,7 @@ export async function sendUntilAnswered<Outcome>(
     // By Redis' clock, the deadline had passed. Our estimate of that clock may have been wrong, and `sendOnce` has
     // measured it again. So convert the deadline again, and retry if there is time left.
     terms = toTerms(store, id, endsMs);
-    if (Date.now() >= endsMs) throw unavailable('redis: too late');
+    if (Date.now() >= endsMs) throw storeBusy();
     await Bun.sleep(retryDelayMs);
   }
 }
@@ -124,6 +125,8 @@ async function sendOnce(
     if (answer.outcome === 'too-late') await measureClock(store);
     return answer;
   } catch (error) {
+    // `GroupCommit` refuses a commit that would arrive too late. That is not a lost connection.
+    if (error instanceof Failure) throw error;
     if (wasRedirected(error)) return 'unsent';
     if (isConnectionFault(error)) return isSent && !wasNeverSent(error) ? 'unknown' : 'unsent';
     throw asFailure(error);

@@ -88,6 +88,12 @@ export function unavailable(reason: string, cause?: unknown): Failure {
   return new Failure('unavailable', detail, { retryAfterS: 1, reason, cause });
 }
 
+/** Returns the failure for a write that did not reach a working store before its deadline. */
+export function storeBusy(): Failure {
+  const detail = 'The store is busy. It is safe to retry.';
+  return new Failure('unavailable', detail, { retryAfterS: 1, reason: 'redis: too late' });
+}
+
 /** Returns the failure for a write of unknown outcome. */
 export function outcomeUnknown(advice: string, cause?: unknown): Failure {
   const detail = `The connection to the store was lost before the write was confirmed. It may have succeeded. ${advice}`;

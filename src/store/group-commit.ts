@@ -1,6 +1,7 @@
 import type { Redis } from 'ioredis';
 import { failpoint } from '../lib/failpoint.ts';
 import type { Names } from '../names.ts';
+import { storeBusy } from './errors.ts';
 import { call, type FunctionName } from './library.ts';
 
 /** The arguments of a commit. */
@@ -16,6 +17,8 @@ export interface Commit {
   readonly frees: boolean;
   /** The caller's organization. Organizations take turns with large commits. */
   readonly org: string;
+  /** The commit's deadline, on the clock of `Date.now()`. Without one, it is sent however long it has waited. */
+  readonly endsMs?: number;
 }
 
 /** A commit or a transaction that waits for its call. */
@@ -24,6 +27,7 @@ interface Waiting {
   readonly args: readonly string[];
   /** An estimate of how long it blocks Redis, expressed as the number of bytes that take as long to store. */
   readonly cost: number;
+  readonly endsMs: number | undefined;
   readonly resolve: (answer: unknown) => void;
   readonly reject: (error: unknown) => void;
 }
@@ -46,6 +50,9 @@ const objectCost = 300;
  *
  * The cost of a group is limited. A large commit is sent alone, one at a time, and organizations take turns, so that
  * small commits wait for at most one large commit.
+ *
+ * A waiting commit is refused once it can no longer arrive before its deadline. Redis would refuse it, too, but that
+ * call would make the commits behind it late as well, so that an overloaded queue would never recover.
  */
 export class GroupCommit {
   readonly #store: { readonly redis: Redis; readonly names: Names };
@@ -55,6 +62,8 @@ export class GroupCommit {
   /** Each organization's queue of large commits. The organization that is first in the map has the next turn. */
   readonly #large = new Map<string, Waiting[]>();
   #isLargeInFlight = false;
+  /** The durations of the last two answered calls. */
+  #roundTripsMs: readonly [number, number] = [0, 0];
 
   constructor(store: { readonly redis: Redis; readonly names: Names }) {
     this.#store = store;
@@ -64,13 +73,21 @@ export class GroupCommit {
    * Sends one commit.
    *
    * @returns the answer of the commit function
-   * @throws the error of a lost connection, and Redis' error for the whole call
+   * @throws the error of a lost connection, Redis' error for the whole call, and `Failure('unavailable')` if the commit
+   *   was not sent because it would have arrived too late
    */
   send(commit: Commit): Promise<unknown> {
     const { promise, resolve, reject } = Promise.withResolvers<unknown>();
     const name = commit.frees ? 'commit_freeing' : 'commit';
     const args = [commit.envelope, commit.body, commit.objects.join('\n')];
-    const waiting: Waiting = { name, args, cost: estimateCost(commit), resolve, reject };
+    const waiting: Waiting = {
+      name,
+      args,
+      cost: estimateCost(commit),
+      endsMs: commit.endsMs,
+      resolve,
+      reject,
+    };
     if (waiting.cost > maxSmallCost) this.#addLarge(commit.org, waiting);
     else {
       this.#small.push(waiting);
@@ -80,10 +97,13 @@ export class GroupCommit {
   }
 
   /** Sends a transaction like a large commit. Returns and throws like `send`. */
-  sendTransaction(args: readonly string[], { frees, org }: Pick<Commit, 'frees' | 'org'>): Promise<unknown> {
+  sendTransaction(
+    args: readonly string[],
+    { frees, org, endsMs }: Pick<Commit, 'frees' | 'org' | 'endsMs'>,
+  ): Promise<unknown> {
     const { promise, resolve, reject } = Promise.withResolvers<unknown>();
     const name = frees ? 'transact_freeing' : 'transact';
-    this.#addLarge(org, { name, args, cost: maxCallCost, resolve, reject });
+    this.#addLarge(org, { name, args, cost: maxCallCost, endsMs, resolve, reject });
     return promise;
   }
 
@@ -97,7 +117,9 @@ export class GroupCommit {
   /** The next group is sent before the callers of this one resume, so that it leaves in this turn of the event loop. */
   #answeredSmall(): void {
     this.#inFlight -= 1;
-    if (this.#inFlight === 0 && this.#small.length > 0) this.#sendSmall();
+    if (this.#inFlight > 0) return;
+    this.#small = this.#refuseLate(this.#small);
+    this.#sendSmall();
   }
 
   #addLarge(org: string, waiting: Waiting): void {
@@ -116,15 +138,40 @@ export class GroupCommit {
     // An organization with more commits goes to the end of the queue.
     this.#large.delete(org);
     if (queue.length > 0) this.#large.set(org, queue);
-    if (next !== undefined) void this.#execute([next], () => this.#sendLarge());
+    if (next !== undefined) void this.#execute([next], () => this.#answeredLarge());
+  }
+
+  #answeredLarge(): void {
+    for (const [org, queue] of this.#large) {
+      const inTime = this.#refuseLate(queue);
+      if (inTime.length === 0) this.#large.delete(org);
+      else this.#large.set(org, inTime);
+    }
+    this.#sendLarge();
+  }
+
+  /** Rejects the commits that would arrive after their deadline, and returns the others. */
+  #refuseLate(queue: Waiting[]): Waiting[] {
+    // Without a connection, each call fails at once, and tells its callers that Redis is unreachable.
+    if (this.#store.redis.status !== 'ready') return queue;
+    // The shorter round trip counts, because a single stall says nothing about the next call.
+    const arrivalMs = Date.now() + Math.min(...this.#roundTripsMs);
+    const inTime: Waiting[] = [];
+    for (const waiting of queue) {
+      if (waiting.endsMs !== undefined && waiting.endsMs < arrivalMs) waiting.reject(storeBusy());
+      else inTime.push(waiting);
+    }
+    return inTime;
   }
 
   async #execute(commits: Call, onAnswer: () => void): Promise<void> {
     const texts: string[] = [];
     for (const { args } of commits) texts.push(...args);
     const [{ name }] = commits;
+    const sentMs = performance.now();
     try {
       const answer = await failpoint('commit', () => call(this.#store, name, ...texts));
+      this.#roundTripsMs = [this.#roundTripsMs[1], performance.now() - sentMs];
       // The function returns a list with an answer for each commit.
       const answers = JSON.parse(String(answer)) as unknown[];
       onAnswer();

@@ -112,10 +112,15 @@ async function attempt(
     ),
   };
   const texts = writes.flatMap(({ document }) => [document?.body ?? '', document?.objects.join('\n') ?? '']);
-  const turn = { frees: writes.every(({ document }) => document === undefined), org: caller.org ?? '' };
+  const endsMs = Date.now() + deadlineMs;
+  const turn = {
+    frees: writes.every(({ document }) => document === undefined),
+    org: caller.org ?? '',
+    endsMs,
+  };
   const clears = store.cache?.clears ?? 0;
   const answer = await sendUntilAnswered<Answer>(store, {
-    endsMs: Date.now() + deadlineMs,
+    endsMs,
     advice: isDryRun ? undefined : 'Send the same request again; it will not be applied twice.',
     send: (terms) =>
       store.commits.sendTransaction([JSON.stringify({ ...envelope, ...terms }), ...texts], turn),
