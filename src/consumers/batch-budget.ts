@@ -8,7 +8,7 @@ export interface BatchLimits {
 
 /** Factor by which a limit grows after a successful batch. */
 const growth = 1.5;
-/** The limit of bytes never shrinks below this, and begins here. */
+/** The limit of bytes never shrinks below this. */
 const minBytes = 65_536;
 /** A batch should take at most this time: far less than the time-out, after which all of its work is repeated. */
 const maxMs = 2_000;
@@ -22,10 +22,11 @@ export class BatchBudget {
   #plans: number;
   #bytes: number;
 
-  constructor(max: BatchLimits) {
+  /** @param firstBytes the limit of bytes for the first batch */
+  constructor(max: BatchLimits, firstBytes = minBytes) {
     this.#max = max;
     this.#plans = max.plans;
-    this.#bytes = Math.min(minBytes, max.bytes);
+    this.#bytes = Math.min(firstBytes, max.bytes);
   }
 
   /** Limits of the next batch. */
@@ -40,7 +41,7 @@ export class BatchBudget {
   }
 
   /** Raises each limit of which a successful batch has used at least half, unless it was slow. */
-  grow(used: BatchLimits, tookMs: number): void {
+  grow(used: BatchLimits, tookMs = 0): void {
     if (used.plans >= this.#plans / 2) this.#plans = Math.min(this.#plans * growth, this.#max.plans);
     if (tookMs > maxMs) this.#shrinkBytes(used);
     else if (used.bytes >= this.#bytes / 2) this.#bytes = Math.min(this.#bytes * growth, this.#max.bytes);

@@ -1,10 +1,12 @@
+import { BulkOverloadError } from '../../es/bulk.ts';
 import { delay } from '../../lib/delay.ts';
 import { toReason } from '../../lib/error-reason.ts';
 import { failpoint } from '../../lib/failpoint.ts';
 import { backoffMs } from '../../lib/retry.ts';
 import type { Blocking } from '../../store/connection.ts';
 import { pageBytes } from '../../store/feed/stream.ts';
-import { claimRevisions, untilAwaited, untilChanged } from '../../store/indexing/history.ts';
+import { type Claimed, claimRevisions, untilAwaited, untilChanged } from '../../store/indexing/history.ts';
+import { BatchBudget } from '../batch-budget.ts';
 import { type StallDeps, StallReporter } from '../stall-reporter.ts';
 import { type BatchDeps, storeRevisions } from './history-batch.ts';
 
@@ -20,7 +22,8 @@ import { type BatchDeps, storeRevisions } from './history-batch.ts';
  * claim expires, and another consumer stores the revisions again, which is harmless.
  *
  * A bulk costs Elasticsearch about as much for one revision as for many. So there is at most one in five seconds, unless
- * a client waits, or there is a backlog.
+ * a client waits, or there is a backlog. For the same reason, bulks start at full size, and shrink only after one was
+ * too large or timed out.
  */
 const gatherMs = 5_000;
 /** Expired claims and retried revisions are found after this time, even if nothing changes. */
@@ -41,7 +44,8 @@ export interface HistoryConsumerDeps extends BatchDeps, StallDeps {
 /** Runs until the signal is aborted, then finishes the current batch and returns. */
 export async function consumeHistory(deps: HistoryConsumerDeps, signal: AbortSignal): Promise<void> {
   const { store, blocking, batchPlans, batchBytes, leaseMs } = deps;
-  const bounds = { revisions: batchPlans, bytes: Math.min(batchBytes, pageBytes), claimMs: leaseMs };
+  const maxBytes = Math.min(batchBytes, pageBytes);
+  const budget = new BatchBudget({ plans: batchPlans, bytes: maxBytes }, maxBytes);
   const pause = new StallReporter(deps, 'history-consumer');
   // Ends a blocking read.
   signal.addEventListener('abort', () => blocking.disconnect(), { once: true });
@@ -49,9 +53,10 @@ export async function consumeHistory(deps: HistoryConsumerDeps, signal: AbortSig
   while (!signal.aborted) {
     try {
       const startedMs = performance.now();
+      const bounds = { revisions: budget.limits.plans, bytes: budget.limits.bytes, claimMs: leaseMs };
       const claimed = await failpoint('history.claim', () => claimRevisions(store, bounds));
       const isIdle = claimed.found.length + claimed.unreadable.length === 0;
-      if (!isIdle) await storeRevisions(deps, claimed);
+      if (!isIdle) await storeAndAdapt(deps, claimed, budget);
       failures = 0;
       pause.end();
       if (isIdle && !claimed.hasMore) {
@@ -69,4 +74,23 @@ export async function consumeHistory(deps: HistoryConsumerDeps, signal: AbortSig
     }
   }
   await pause.end();
+}
+
+/** Stores the revisions, and adapts the size of the next bulk to the outcome. Throws if an engine fails. */
+async function storeAndAdapt(
+  deps: HistoryConsumerDeps,
+  claimed: Claimed,
+  budget: BatchBudget,
+): Promise<void> {
+  const bytes = claimed.found.reduce((sum, { body = '' }) => sum + Buffer.byteLength(body), 0);
+  const used = { plans: claimed.found.length, bytes };
+  const startedMs = performance.now();
+  try {
+    await storeRevisions(deps, claimed);
+  } catch (error) {
+    if (error instanceof BulkOverloadError) budget.shrink(used);
+    throw error;
+  }
+  // After a slow bulk, a larger one could outlast its claim or time out, and would then be sent twice.
+  if (performance.now() - startedMs < deps.leaseMs / 2) budget.grow(used);
 }
