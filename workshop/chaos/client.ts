@@ -42,8 +42,6 @@ interface WrongAnswer {
   readonly revision?: number | undefined;
 }
 
-/** The minimum time between the starts of two writes of a client. */
-export const everyMs = 400;
 const movableServices = 6;
 const shareWithKey = 0.7;
 /** Of `Prefer: wait`. */
@@ -90,6 +88,11 @@ export class Client {
     };
   }
 
+  /** The minimum time between the starts of two writes. */
+  get everyMs(): number {
+    return this.#deps.organization.everyMs ?? 400;
+  }
+
   /** The ids of the client's plans. */
   get plans(): readonly string[] {
     return [...this.#data.plans.keys()];
@@ -102,11 +105,11 @@ export class Client {
     });
     // The signal ends a pause.
     const pause = (ms: number) => sleep(Math.max(ms, 0), undefined, { signal }).catch(() => {});
-    await pause(this.#random.integer(0, everyMs));
+    await pause(this.#random.integer(0, this.everyMs));
     for (let dueMs = performance.now(); !signal.aborted; ) {
       for (const step of nextSteps(this.#random, this.#data)) {
         const bytes = await this.#write(step);
-        const pauseMs = Math.max(everyMs, (bytes / bytesPerS) * 1_000);
+        const pauseMs = Math.max(this.everyMs, (bytes / bytesPerS) * 1_000);
         dueMs = Math.max(dueMs + pauseMs, performance.now());
         await pause(dueMs - performance.now());
         if (signal.aborted) break;

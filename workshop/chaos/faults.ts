@@ -10,9 +10,10 @@ import type { Random } from './random.ts';
  * - `cut`: connections are closed and new ones refused.
  * - `hang`: connections stay open but transmit nothing; all data arrives late.
  * - `mute`: requests arrive and are executed; only the responses arrive late.
+ * - `slow`: responses keep arriving, but each is up to `slowMs` late.
  * - `failover`: one of the failures of `local/failover.ts`, whose name is in `from`.
  */
-type FaultKind = 'kill' | 'freeze' | 'restart' | 'wipe' | 'cut' | 'hang' | 'mute' | 'failover';
+type FaultKind = 'kill' | 'freeze' | 'restart' | 'wipe' | 'cut' | 'hang' | 'mute' | 'slow' | 'failover';
 
 export interface Fault {
   readonly kind: FaultKind;
@@ -20,6 +21,8 @@ export interface Fault {
   readonly parts: readonly string[];
   /** Limits `cut`, `hang` and `mute` to connections from this part; without it, they affect all of `parts`. */
   readonly from?: string;
+  /** The longest delay of a response during a `slow` fault. */
+  readonly slowMs?: number;
 }
 
 /** A part, or several, that a fault can affect. The schedule uses every target once before it repeats any. */

@@ -41,6 +41,8 @@ export async function injectFaults(
   const lastFaults = new Map<string, Promise<unknown>>();
   return Promise.all(
     schedule.map((planned) => {
+      // An engine can be slow while it has another fault.
+      if (planned.kind === 'slow') return injectFault(context, planned);
       const affected = listAffectedParts(planned);
       // A fault waits until the earlier ones of its parts have ended.
       const before = Promise.all(affected.map((part) => lastFaults.get(part)));
@@ -94,6 +96,7 @@ async function begin(
       return () => each((part) => tryStart(control, part));
     case 'cut':
     case 'hang':
+    case 'slow':
     case 'mute': {
       const heal = network.disturb(fault, kind);
       return async () => heal();

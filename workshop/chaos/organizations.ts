@@ -12,6 +12,8 @@ export interface Organization {
   readonly clients: number;
   /** Sizes of each client's plans. */
   readonly sizes: readonly PlanSize[];
+  /** The minimum time between the starts of two writes of a client. The default is 400 ms. */
+  readonly everyMs?: number;
 }
 
 /** Maximum write rate of each client, so that two cores can index everything. */
@@ -20,9 +22,13 @@ export const bytesPerS = 65_536;
 const some = (count: number, services: number, words: number): PlanSize[] =>
   Array.from({ length: count }, () => ({ services, words }));
 
-/** One with small plans only, one with a few larger ones, and one with plans of up to 1 MB. */
+/**
+ * One organization has only small plans, one has a few larger ones, one has plans of up to 1 MB, and one keeps editing
+ * its only plan.
+ */
 export const organizations: readonly Organization[] = [
   { org: 'small.example', clients: 3, sizes: some(8, 1, 0) },
   { org: 'mixed.example', clients: 3, sizes: [...some(6, 1, 0), ...some(1, 12, 30), ...some(1, 60, 55)] },
   { org: 'large.example', clients: 2, sizes: [...some(4, 1, 0), ...some(2, 120, 65), ...some(2, 245, 110)] },
+  { org: 'editing.example', clients: 1, sizes: some(1, 1, 0), everyMs: 100 },
 ];

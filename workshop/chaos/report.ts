@@ -1,5 +1,4 @@
 import { table } from '../../src/lib/terminal/print.ts';
-import { everyMs } from './client.ts';
 import { describe } from './faults.ts';
 import type { Findings } from './judge.ts';
 import { type OrganizationReport, type Report, searchableWithinMs } from './run.ts';
@@ -58,7 +57,7 @@ export function reportText(report: Report): string {
   const findings = [...listFindings(report)];
   const missing = [...unanswered].map(([reason, times]) => `${times} × ${reason}`).join(', ');
   return [
-    `${clients.length} clients, at most ${(clients.length * 1_000) / everyMs} writes a second`,
+    `${clients.length} clients, at most ${sum(clients, ({ everyMs }) => 1_000 / everyMs)} writes a second`,
     table([
       ['at', 'for', 'ready after', 'fault'],
       ...faults.map((fault) => [
@@ -96,6 +95,7 @@ export function reportText(report: Report): string {
       ['of these, lost when Redis came back empty', report.lostWithRedis],
       ['writes without an answer that had happened', report.unansweredButDone],
       ['writes answered as searchable and looked for', sum(clients, ({ verified }) => verified)],
+      ['documents sent for each one needed', report.sentPerNeeded.toFixed(2)],
       ...findings.map(([name, found]) => [name, toCount(found)]),
       ['from the last fault to nothing pending', formatOrLate(idleAfterMs)],
     ]),

@@ -38,6 +38,8 @@ interface RunDeps {
 export interface Report extends Verdict {
   readonly faults: readonly InjectedFault[];
   readonly outages: readonly Outage[];
+  /** Documents that were sent to the search index, for each distinct one. Crashes and outages also repeat some. */
+  readonly sentPerNeeded: number;
   /** Number of requests without an answer, by status or name of the error. */
   readonly unanswered: ReadonlyMap<string, number>;
   /** From the last fault or write until nothing was pending; undefined if that took too long. */
@@ -119,6 +121,7 @@ export async function runChaos(deps: RunDeps): Promise<Report> {
     ...verdict,
     findings: new Map([...verdict.findings, ['faults in the bank test', await bank.audit()]]),
     faults,
+    sentPerNeeded: network.documents.ratio,
     unanswered,
     idleAfterMs,
     organizations: reported,

@@ -2,7 +2,13 @@ import { expect, test } from 'bun:test';
 import { failureNames } from '../../local/failover.ts';
 import { nodes } from '../../local/instance.ts';
 import { roleNames } from '../../local/parts.ts';
-import { listAffectedParts, makeSchedule, withEmptyRedis, withFailovers } from './schedule.ts';
+import {
+  listAffectedParts,
+  makeSchedule,
+  withEmptyRedis,
+  withFailovers,
+  withSlowEngines,
+} from './schedule.ts';
 
 const minuteMs = 60_000;
 const seeds = Array.from({ length: 50 }, (_, seed) => seed);
@@ -54,4 +60,10 @@ test('with replicas, Redis has only failovers, each once before any is repeated'
   const ofRedis = schedule.filter((planned) => listAffectedParts(planned).includes('redis'));
   expect(ofRedis.map(({ from }) => from).toSorted()).toEqual(failureNames.toSorted());
   expect(schedule.length).toBeGreaterThan(ofRedis.length);
+});
+
+test('even a short run makes each engine slow before it ends', () => {
+  const schedule = withSlowEngines([], minuteMs);
+  expect(schedule.flatMap(({ parts }) => parts)).toEqual([...nodes, 'redis', 'rabbitmq']);
+  for (const { atMs, forMs } of schedule) expect(atMs + forMs).toBeLessThan(minuteMs);
 });

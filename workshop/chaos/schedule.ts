@@ -1,4 +1,5 @@
 import { failureNames } from '../../local/failover.ts';
+import { nodes } from '../../local/instance.ts';
 import { type Fault, targets } from './faults.ts';
 import { makeRandom, type Random } from './random.ts';
 
@@ -61,6 +62,24 @@ export function makeSchedule(seed: number, lengthMs: number): PlannedFault[] {
 export function withEmptyRedis(schedule: readonly PlannedFault[], lengthMs: number): PlannedFault[] {
   const wipe: PlannedFault = { kind: 'wipe', parts: ['redis'], atMs: lengthMs / 4, forMs: 1_000 };
   return [...schedule, wipe].toSorted((a, b) => a.atMs - b.atMs);
+}
+
+/** Each delay is below the engine's timeout or heartbeat, so that its connections stay open. */
+const slowEngines = [
+  { parts: nodes, slowMs: 5_000 },
+  { parts: ['redis'], slowMs: 300 },
+  { parts: ['rabbitmq'], slowMs: 3_000 },
+];
+
+/** Adds faults that make one engine after the other slow, each for a sixth of the run, and at most for 30 seconds. */
+export function withSlowEngines(schedule: readonly PlannedFault[], lengthMs: number): PlannedFault[] {
+  const slow = slowEngines.map((engine, position) => ({
+    kind: 'slow' as const,
+    ...engine,
+    atMs: ((position + 1) * lengthMs) / 4,
+    forMs: Math.min(lengthMs / 6, 30_000),
+  }));
+  return [...schedule, ...slow].toSorted((a, b) => a.atMs - b.atMs);
 }
 
 const failoverEveryMs = 20_000;

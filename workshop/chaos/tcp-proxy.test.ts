@@ -97,3 +97,17 @@ test('a mute proxy forwards requests at once, but delays responses', async () =>
   expect(await delayed).toBe('two');
   socket.destroy();
 });
+
+test('a slow proxy keeps answering, and reports whole lines of requests', async () => {
+  const { proxy } = await echo();
+  const lines: string[] = [];
+  proxy.onRequestLine((line) => lines.push(line));
+  const heal = proxy.disturb('slow', 10);
+  const socket = await client(proxy);
+  for (const part of ['one\ntw', 'o\n']) {
+    socket.write(part);
+    expect(await answer(socket)).toBe(part);
+  }
+  heal();
+  expect(lines).toEqual(['one', 'two']);
+});

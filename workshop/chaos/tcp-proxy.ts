@@ -1,7 +1,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { createInterface } from 'node:readline';
 
-export type Disturbance = 'cut' | 'hang' | 'mute';
+export type Disturbance = 'cut' | 'hang' | 'mute' | 'slow';
 
 /** One direction of a connection. */
 interface Direction {
@@ -23,18 +24,19 @@ interface Connection {
 }
 
 /**
- * A proxy for all connections from one process to one service on this machine. It can be disturbed in three ways, also
+ * A proxy for all connections from one process to one service on this machine. It can be disturbed in four ways, also
  * at the same time:
  *
  * - `cut`: closes all connections and refuses new ones.
  * - `hang`: accepts connections but forwards nothing. Afterwards all data arrives, as with TCP retransmission, even if
  *   the sender has closed the connection meanwhile.
  * - `mute`: forwards requests at once, but responses only afterwards.
+ * - `slow`: forwards requests at once, and the responses that have gathered every `slowMs`.
  */
 export class TcpProxy {
   readonly #server = createServer((socket) => this.#pass(socket));
   readonly #connections = new Set<Connection>();
-  readonly #disturbed: Record<Disturbance, number> = { cut: 0, hang: 0, mute: 0 };
+  readonly #disturbed: Record<Disturbance, number> = { cut: 0, hang: 0, mute: 0, slow: 0 };
   readonly #servicePort: number;
   readonly #judge: Judge;
 
@@ -56,16 +58,25 @@ export class TcpProxy {
   }
 
   /** Returns a function that ends the disturbance. */
-  disturb(disturbance: Disturbance): () => void {
+  disturb(disturbance: Disturbance, slowMs = 1_000): () => void {
     this.#disturbed[disturbance] += 1;
     if (disturbance === 'cut') this.#breakAll();
+    const trickle = disturbance === 'slow' ? setInterval(() => this.#release('slow'), slowMs) : undefined;
     return () => {
+      clearInterval(trickle);
       this.#disturbed[disturbance] -= 1;
-      for (const { directions } of this.#connections) {
-        const free = directions.filter((direction) => !this.#isBlocked(direction));
-        for (const step of free.flatMap(({ delayed }) => delayed.splice(0))) step();
-      }
+      this.#release();
     };
+  }
+
+  /** Calls `listener` with each line that clients send on later connections. */
+  onRequestLine(listener: (line: string) => void): void {
+    this.#server.on('connection', (input) => {
+      // Broken connections are the proxy's purpose.
+      createInterface({ input })
+        .on('line', listener)
+        .on('error', () => {});
+    });
   }
 
   close(): void {
@@ -73,8 +84,16 @@ export class TcpProxy {
     this.#breakAll();
   }
 
-  #isBlocked({ blockedBy }: Direction): boolean {
-    return blockedBy.some((disturbance) => this.#disturbed[disturbance] > 0);
+  /** Forwards the delayed data that no disturbance blocks, apart from the `ignored` one. */
+  #release(ignored?: Disturbance): void {
+    for (const { directions } of this.#connections) {
+      const free = directions.filter((direction) => !this.#isBlocked(direction, ignored));
+      for (const step of free.flatMap(({ delayed }) => delayed.splice(0))) step();
+    }
+  }
+
+  #isBlocked({ blockedBy }: Direction, ignored?: Disturbance): boolean {
+    return blockedBy.some((disturbance) => disturbance !== ignored && this.#disturbed[disturbance] > 0);
   }
 
   #breakAll(): void {
@@ -91,7 +110,7 @@ export class TcpProxy {
     const service = connect(this.#servicePort, '127.0.0.1');
     service.on('error', () => service.destroy());
     const requests: Direction = { blockedBy: ['hang'], delayed: [] };
-    const answers: Direction = { blockedBy: ['hang', 'mute'], delayed: [] };
+    const answers: Direction = { blockedBy: ['hang', 'mute', 'slow'], delayed: [] };
     const connection: Connection = { ends: [client, service], directions: [requests, answers] };
     this.#connections.add(connection);
     client.on('data', (request: Buffer) => {

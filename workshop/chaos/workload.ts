@@ -42,6 +42,8 @@ export function* nextSteps(random: Random, data: ClientData): Generator<Step> {
   const id = random.pick([...plans.keys()]);
   const known = plans.get(id);
   if (known === undefined) return yield create(random, data, id);
+  // A client's only plan is never deleted, and has no other plan to exchange services with.
+  if (plans.size === 1) return yield change(random, data, known, []);
   if (random.chance(0.15)) return yield { id, operation: 'delete', base: known.revision };
   const moving = listServices(known.plan).find((service) => services.includes(service));
   if (moving === undefined || random.chance(0.5)) return yield change(random, data, known, findFree(data));

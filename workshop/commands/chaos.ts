@@ -15,7 +15,7 @@ import { type Print, seconds } from '../../src/lib/terminal/print.ts';
 import { openNetwork } from '../chaos/network.ts';
 import { isClean, reportText, scheduleTable } from '../chaos/report.ts';
 import { runChaos } from '../chaos/run.ts';
-import { makeSchedule, withEmptyRedis, withFailovers } from '../chaos/schedule.ts';
+import { makeSchedule, withEmptyRedis, withFailovers, withSlowEngines } from '../chaos/schedule.ts';
 import { keepLogs } from '../reports.ts';
 
 /** New seeds are short, because people type them. */
@@ -70,7 +70,7 @@ export const chaos = defineCommand(
     const signal = onInterrupt();
     const begin = performance.now();
     const lengthMs = minutes * 60_000;
-    const planned = makeSchedule(seed, lengthMs);
+    const planned = withSlowEngines(makeSchedule(seed, lengthMs), lengthMs);
     const [schedule, flag] = values.replicas
       ? [withFailovers(planned, seed, lengthMs), ' --replicas']
       : values['empty-redis']
