@@ -13,6 +13,7 @@ import { indexingBench } from './indexing.ts';
 import { publishBench } from './publish.ts';
 import { quotesBench } from './quotes.ts';
 import { searchBench } from './search.ts';
+import { slowIndexBench } from './slow-index.ts';
 import { spreadsheetBench } from './spreadsheet.ts';
 import { stallsBench } from './stalls.ts';
 import { wordsBench } from './words.ts';
@@ -34,6 +35,7 @@ export const benches: readonly (Bench | LoneBench)[] = [
   writesBench,
   wordsBench,
   consumersBench,
+  slowIndexBench,
   spreadsheetBench,
   customListsBench,
   countryBench,
