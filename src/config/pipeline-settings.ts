@@ -37,7 +37,7 @@ export const messageSettings = {
     'SWEEP_AFTER_MS',
     integer(10, 3_600_000),
     8_000,
-    'Time before consumers index a pending plan whose message has not arrived',
+    'Time before consumers index a pending plan whose message has not arrived. During a backlog, the plan must be this much older than the oldest change that a consumer is still working on',
   ),
   forgetAfterMs: setting(
     'FORGET_AFTER_MS',

@@ -38,6 +38,8 @@ export interface DeliveryGroup {
   readonly deliveries: readonly Delivery[];
   /** Whether one of the deliveries may repeat an earlier announcement, or was tried before. */
   readonly mayRepeat: boolean;
+  /** When an engine first failed to write the plan, by `performance.now()`. */
+  readonly failedMs?: number;
 }
 
 /** How long `take` waits. By default, not at all. */
@@ -110,13 +112,18 @@ export class BatchBuffer {
 
   /** Removes and returns all waiting deliveries. */
   drain(): Delivery[] {
-    const waiting = [...this.#groups.values()].flatMap(({ deliveries }) => deliveries);
+    const waiting = this.groups.flatMap(({ deliveries }) => deliveries);
     this.#groups.clear();
     return waiting;
   }
 
   get isEmpty(): boolean {
     return this.#groups.size === 0;
+  }
+
+  /** The waiting groups. */
+  get groups(): DeliveryGroup[] {
+    return [...this.#groups.values()];
   }
 
   /** Number of waiting deliveries. */
@@ -173,7 +180,7 @@ export class BatchBuffer {
 export function join(first: DeliveryGroup | undefined, second: DeliveryGroup): DeliveryGroup {
   if (first === undefined) return second;
   return {
-    key: first.key,
+    ...first,
     deliveries: [...first.deliveries, ...second.deliveries],
     mayRepeat: first.mayRepeat || second.mayRepeat,
   };

@@ -92,6 +92,8 @@ export class BatchLoop {
   #retriedLast = false;
   /** Whether some changes did not fit into the last batch. */
   #hasMore = false;
+  /** Since when the loop has been writing without finishing any change. */
+  #tryingSinceMs: number | undefined;
 
   constructor(deps: BatchLoopDeps, lane: Lane, signal: AbortSignal) {
     const { batchPlans, batchBytes } = deps;
@@ -124,6 +126,17 @@ export class BatchLoop {
     const groups = [...this.#batch, ...this.#unacknowledged, ...this.#retries.drain()];
     const inFlight = groups.flatMap(({ deliveries }) => deliveries);
     for (const delivery of [...inFlight, ...this.#buffer.drain()]) delivery.requeue();
+  }
+
+  /**
+   * Returns the changes that this loop is about to write or mark. It leaves out plans that have been failing for
+   * `patienceMs`, and returns nothing if it has finished no change for that long, because another process may succeed.
+   */
+  listUpcoming(patienceMs: number): DeliveryGroup[] {
+    const isRecent = (sinceMs?: number) => sinceMs === undefined || performance.now() - sinceMs < patienceMs;
+    if (!isRecent(this.#tryingSinceMs)) return [];
+    const groups = [...this.#buffer.groups, ...this.#batch, ...this.#unacknowledged, ...this.#retries.groups];
+    return groups.filter(({ failedMs }) => isRecent(failedMs));
   }
 
   /** Waits until all rejected changes are forwarded. */
@@ -172,6 +185,7 @@ export class BatchLoop {
   async #write(groups: readonly DeliveryGroup[]): Promise<void> {
     const { projecting } = this.#deps;
     const startedMs = performance.now();
+    this.#tryingSinceMs ??= startedMs;
     const { bytes } = this.#budget.limits;
     const isRefreshing = this.#isRefreshedByBulk(groups);
     const batch = await retry(this.#stall, this.#signal, () =>
@@ -226,6 +240,7 @@ export class BatchLoop {
 
   /** Forwards rejected changes without waiting: the broker may accept no messages, which must not block the lane. */
   #forward(group: DeliveryGroup, reason: string): void {
+    this.#tryingSinceMs = undefined;
     for (const delivery of group.deliveries) {
       const forwarded = delivery.reject(reason);
       this.#forwarding.add(forwarded);
@@ -250,6 +265,7 @@ export class BatchLoop {
     const groups = this.#unacknowledged;
     const deliveries = groups.flatMap((group) => group.deliveries);
     if (isMarked) {
+      this.#tryingSinceMs = undefined;
       this.#schedule.end(performance.now());
       projecting.recordRefresh((performance.now() - startedMs) / 1_000);
       projecting.recordVisible(deliveries.map(({ revision }) => revision));

@@ -19,6 +19,11 @@ export class Retries {
     return this.#groups.size === 0;
   }
 
+  /** The groups that wait for a retry, or are being retried. */
+  get groups(): DeliveryGroup[] {
+    return [...this.#groups.values()];
+  }
+
   /** Merges groups with those of the same key that wait for a retry. Returns the other groups. */
   absorb(groups: readonly DeliveryGroup[]): DeliveryGroup[] {
     return groups.filter((group) => {
@@ -53,7 +58,8 @@ export class Retries {
   record(tried: readonly DeliveryGroup[], failed: readonly DeliveryGroup[]): void {
     for (const { key } of tried) this.#groups.delete(key);
     // Append them, so that groups that fail every time do not starve the others.
-    for (const group of failed) this.#groups.set(group.key, { ...group, mayRepeat: true });
+    for (const group of failed)
+      this.#groups.set(group.key, { failedMs: performance.now(), ...group, mayRepeat: true });
     if (this.isEmpty) {
       this.#reset();
     } else if (failed.length > 0) {
@@ -64,7 +70,7 @@ export class Retries {
 
   /** Removes and returns all groups. */
   drain(): DeliveryGroup[] {
-    const groups = [...this.#groups.values()];
+    const { groups } = this;
     this.#groups.clear();
     this.#reset();
     return groups;

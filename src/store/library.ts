@@ -19,6 +19,7 @@ const functions = {
   fail_plan: 'allow-oom',
   indexing: 'no-writes',
   claim: 'allow-oom',
+  report_backlog: 'allow-oom',
   rebuild_request: '',
   rebuild_begin: 'allow-oom',
   rebuild_close: 'allow-oom',

@@ -58,6 +58,7 @@ const flows: Readonly<Record<string, Readonly<Record<string, Provocation>>>> = {
   'a read-only index': {
     'pause.note': { before: ({ names }) => blockWrites(names.plans) },
     'pause.end': blockUntilPaused(),
+    'consumer.backlog': { before: ({ names }) => blockWrites(names.plans) },
     // After a failed write, the consumer checks its index.
     'history.index': { before: ({ names }) => blockWrites(names.history) },
   },

@@ -1,10 +1,11 @@
 import { expect, test } from 'bun:test';
 import { listDeadLetters } from '../../src/store/dead-letters.ts';
-import { claimPlans } from '../../src/store/indexing/claims.ts';
+import { claimPlans, reportBacklog } from '../../src/store/indexing/claims.ts';
 import { replaceLive } from '../../src/store/indexing/index-loss.ts';
 import { mark } from '../../src/store/indexing/projection.ts';
 import { requestRepairs } from '../../src/store/indexing/repair.ts';
 import { claim } from '../support/store.ts';
+import { until } from '../support/until.ts';
 import { startStore } from './own-store.ts';
 
 const { store, create, read, state, markPlans } = await startStore();
@@ -77,4 +78,45 @@ test('plans of expired claims are claimed alone, and fail after the tenth time',
   expect(letters.map(({ plan = '' }) => plan).toSorted()).toEqual(['p', 'q']);
   expect(letters[0]).toMatchObject({ attempts: 10, reason: expect.stringContaining('crash') });
   expect(await claim(store, 10, claimMs, -1_000)).toMatchObject({ plans: [] });
+});
+
+const minuteMs = 60_000;
+const backlogKey = '{planbase}:lease:backlog';
+
+/** Creates a plan that has been pending for this long, and returns its score. */
+async function createPending(plan: string, minutes: number): Promise<number> {
+  const score = Number(await create(plan)) - minutes * minuteMs * 1_000;
+  await store.redis.zadd('{planbase}:pending', score, plan);
+  return score;
+}
+
+test('during a backlog, only plans that every consumer has passed are overdue', async () => {
+  await createPending('lost', 30);
+  await createPending('just passed', 20.5);
+  await reportBacklog(store, await createPending('in a slow consumer', 20), minuteMs);
+  await reportBacklog(store, await createPending('in a faster consumer', 10), minuteMs);
+  await createPending('still queued', 5);
+  expect((await claim(store, 10, claimMs, minuteMs)).plans).toEqual(['lost']);
+  expect(await store.redis.pttl(backlogKey)).toBeWithin(1, minuteMs + 1);
+});
+
+test('the backlog of a dead consumer becomes overdue while another consumer keeps reporting', async () => {
+  await reportBacklog(store, await createPending('abandoned', 20), 50);
+  await reportBacklog(store, await createPending('held', 10), minuteMs);
+  await until('the abandoned plan is claimed', 30_000, async () => {
+    return `${(await claim(store, 10, claimMs, minuteMs)).plans}` === 'abandoned';
+  });
+});
+
+test('a backlog that was reported while the clock was ahead delays no claim', async () => {
+  await reportBacklog(store, await createPending('p', 20), 60 * minuteMs);
+  expect((await claim(store, 10, claimMs, minuteMs)).plans).toEqual(['p']);
+});
+
+test('the limit for overdue plans does not apply to repairs', async () => {
+  for (const plan of ['a', 'b', 'c']) await createPending(plan, 5);
+  const request = { limit: 10, claimMs, overdueMs: minuteMs, overdueLimit: 1 };
+  expect((await claimPlans(store, request)).plans).toHaveLength(1);
+  await requestRepairs(store, ['p', 'q']);
+  expect((await claimPlans(store, request)).plans).toEqual(expect.arrayContaining(['p', 'q']));
 });

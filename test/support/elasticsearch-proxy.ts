@@ -50,6 +50,19 @@ export function delayWrites(delayMs: number): FailingProxy {
   return startProxy(() => Bun.sleep(delayMs).then(() => undefined), /\/_(bulk|refresh)$/);
 }
 
+/** Fails all refreshes, including those that are part of a bulk. */
+export function failRefreshes(): FailingProxy {
+  return startProxy(async (body, forward) => {
+    if (body.length === 0) return respond(500, { error: 'not now' }, true);
+    const answer = await (await forward(body)).text();
+    return respond(
+      200,
+      JSON.parse(answer.replaceAll('"forced_refresh":true', '"forced_refresh":false')),
+      true,
+    );
+  }, /\/_(bulk|refresh)$/);
+}
+
 /** Answers all searches with 503. */
 export function failSearches(): FailingProxy {
   return startProxy(async () => respond(503, { error: 'no shard' }, true), /\/_search$/);

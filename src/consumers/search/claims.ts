@@ -3,6 +3,7 @@ import type { SearchMeter } from '../../metrics/search.ts';
 import type { Store } from '../../store/connection.ts';
 import { claimPlans } from '../../store/indexing/claims.ts';
 import { BatchBuffer, type DeliveryGroup, type TakeOptions } from '../batch-buffer.ts';
+import { keepReportingBacklog, type WorkingLane } from './backlog-reports.ts';
 
 /**
  * Minimum and maximum duration of a claim, as multiples of a lease. Plans must be marked before, or others write them
@@ -12,8 +13,10 @@ const minClaimLeases = 6;
 const maxClaimLeases = 30;
 /** Minimum time between two claims if the first one found nothing, or a repair is requested. */
 const pauseMs = 1_000;
-/** No plan is overdue for so long. */
+/** A threshold that no plan reaches, which turns off claims of overdue plans. */
 const neverMs = 1e12;
+/** The share of a batch that a consumer with a backlog of its own fills with overdue plans. */
+const busyShare = 0.1;
 
 /** Dependencies of `Claims`. */
 export interface ClaimsDeps {
@@ -33,9 +36,10 @@ export interface ClaimsDeps {
  * that stay pending. They come from Redis, so that plans become searchable while the broker is down. Their claim is to
  * them what an unacknowledged message is to announced plans: if the process dies, it expires, and another one takes them.
  *
- * Only a consumer without a backlog takes overdue plans, since these are probably waiting elsewhere during a
- * backlog. An idle one sleeps until the next plan can be overdue. Plans that an engine fails to write are given back
- * after half of their time, so that an expired claim means that its process has died.
+ * Plans in a backlog that a consumer has reported (`backlog-reports.ts`) are not overdue. But a report takes a moment,
+ * and 1.6.0 makes none, so a consumer that has a backlog itself takes only a few overdue plans at a time. An idle one
+ * sleeps until the next plan can be overdue. Plans that an engine fails to write are given back after half of their
+ * time, so that an expired claim means that its process has died.
  */
 export class Claims extends BatchBuffer {
   readonly #deps: ClaimsDeps;
@@ -70,6 +74,11 @@ export class Claims extends BatchBuffer {
     return super.take(max, { waitMs: Math.min(waitMs, Math.max(this.#dueMs - performance.now(), 0)) });
   }
 
+  /** Keeps all consumers from claiming the plans that a lane is about to write, until the signal is aborted. */
+  protect(lane: WorkingLane, signal: AbortSignal): Promise<void> {
+    return keepReportingBacklog(this.#deps, lane, signal);
+  }
+
   /** Gives plans back that were not written. */
   async giveBack(): Promise<void> {
     if (this.#returned.length > 0) await this.#claim(0);
@@ -83,9 +92,10 @@ export class Claims extends BatchBuffer {
     this.#firstMs ??= nowMs;
     // After a start, the messages of overdue plans are still arriving.
     const isNew = nowMs < this.#firstMs + sweepAfterMs;
-    const overdueMs = isNew || hasBacklog() ? neverMs : sweepAfterMs;
+    const overdueMs = isNew ? neverMs : sweepAfterMs;
+    const overdueLimit = hasBacklog() ? Math.ceil(limit * busyShare) : limit;
     const returned = [...this.#returned];
-    const request = { limit, claimMs, maxClaimMs, overdueMs, returned };
+    const request = { limit, claimMs, maxClaimMs, overdueMs, overdueLimit, returned };
     const { claim, plans, overdue, dueMs } = await failpoint('consumer.claim', () =>
       claimPlans(store, request),
     );

@@ -33,10 +33,11 @@ export async function consumeClaims(
  * Runs the loop of one lane until the signal is aborted; then finishes the batch in flight, and requeues waiting messages.
  * If an engine fails at that time, those in flight are requeued, too.
  *
- * @param feeding ends when the lane gets no more changes
+ * @param feeding the lane's subscription, which ends when the lane gets no more changes; absent for claimed plans
  */
 async function runLoop(deps: BatchLoopDeps, lane: Lane, signal: AbortSignal, feeding?: Promise<void>) {
   const loop = new BatchLoop(deps, lane, signal);
+  if (feeding !== undefined) void deps.claims.protect(loop, signal);
   try {
     await loop.run();
   } catch (error) {

@@ -18,14 +18,39 @@ local function claim_expired(now, claim, max_claim_us)
   end
 end
 
--- Claims overdue plans, which have been pending for `age_us`. Returns whether there may be more. Consumers work through
--- their messages from the oldest plan on. This begins anywhere, so that it rarely writes the same ones.
+-- Returns the key of a sorted set: revision that a consumer is about to write -> when that report expires.
+local function backlog_key()
+  return ROOT .. 'lease:backlog'
+end
+
+-- ARGV: revision, milliseconds. Notes for that long that a consumer has reached this revision in its messages.
+function api.report_backlog(_, args)
+  local key, now = backlog_key(), now_us()
+  redis.call('ZREMRANGEBYSCORE', key, '-inf', digits(now))
+  redis.call('ZADD', key, digits(now + args[2] * 1000), args[1])
+  redis.call('PEXPIRE', key, args[2])
+end
+
+-- Returns the oldest revision that a consumer is about to write, or nil if none has reported a backlog. A report lasts
+-- less than `age_us`, so one that expires later was made while the clock was ahead, and is ignored.
+local function backlog_start(now, age_us)
+  local oldest
+  for _, revision in ipairs(redis.call('ZRANGE', backlog_key(), digits(now), digits(now + age_us), 'BYSCORE')) do
+    oldest = math.min(oldest or math.huge, tonumber(revision))
+  end
+  return oldest
+end
+
+-- Claims overdue plans, and returns whether there may be more. A plan is overdue if it has been pending for `age_us`.
+-- During a backlog, it must be that much older than the backlog's start: queues deliver in order, so the messages of
+-- newer plans are still to come. The claim begins at an arbitrary overdue plan, so that it rarely takes those whose
+-- late messages are just arriving.
 --
 -- After the clock was set back, revisions are ahead of it, and do not tell a plan's age. Such plans count as overdue,
 -- because writing one twice is harmless, while one without a message would wait until the clock has caught up.
-local function claim_overdue(plans, limit, age_us, now, claim)
-  local old = redis.call('ZCOUNT', PENDING, '-inf', digits(now - age_us))
-  local ahead = redis.call('ZCOUNT', PENDING, '(' .. digits(now + math.abs(age_us)), '+inf')
+local function claim_overdue(plans, limit, age_us, now, claim, backlog)
+  local old = redis.call('ZCOUNT', PENDING, '-inf', digits((backlog or now) - age_us))
+  local ahead = backlog and 0 or redis.call('ZCOUNT', PENDING, '(' .. digits(now + math.abs(age_us)), '+inf')
   local count = old + ahead
   if limit == 0 or count == 0 then return count > 0 end
   local from = now % math.max(count - limit + 1, 1)
@@ -46,14 +71,14 @@ local function end_refill_if_done()
   if state[1] and not state[2] and redis.call('ZCOUNT', PENDING, 0, 0) == 0 then redis.call('HDEL', STATE, 'refilling') end
 end
 
--- ARGV: limit, claimUs, ageUs, the longest claimUs of any consumer (or empty), then plan and claim of plans that the
--- caller gives back. Claims plans that must be written: requested ones, those of `backfill`, and those that have been
--- pending for longer than ageUs. A plan whose claim has expired is claimed alone, because it may crash its consumer.
+-- ARGV: limit, claimUs, ageUs, the longest claimUs of any consumer (or empty), the limit for overdue plans, then plan and
+-- claim of plans that the caller gives back. Claims plans that must be written: requested ones, those of `backfill`, and
+-- overdue ones. A plan whose claim has expired is claimed alone, because it may crash its consumer.
 -- Returns the claim, the microseconds until more may be due, the number of overdue plans, and the plans.
 function api.claim(_, args)
   local limit, age_us, now = tonumber(args[1]), tonumber(args[3]), now_us()
   local before = now - age_us
-  for i = 5, #args, 2 do
+  for i = 6, #args, 2 do
     -- Without this, a plan that another consumer has written meanwhile would be claimed for ever.
     if is_done(args[i]) then finish_claim(args[i], args[i + 1]) else unclaim(args[i], args[i + 1]) end
     redis.call('HDEL', EXPIRED, args[i])
@@ -77,8 +102,9 @@ function api.claim(_, args)
     end
   end
   local requested = #plans
-  local has_more = claim_overdue(plans, limit - requested, age_us, now, claim)
-  if has_more or requested == limit or seeding() then return { claim, '0', #plans - requested, unpack(plans) } end
+  local backlog = backlog_start(now, age_us)
+  local has_more = claim_overdue(plans, math.min(limit - requested, tonumber(args[5])), age_us, now, claim, backlog)
+  if has_more or backlog or requested == limit or seeding() then return { claim, '0', #plans - requested, unpack(plans) } end
   local next_score = redis.call('ZRANGE', PENDING, '(' .. digits(before), '+inf', 'BYSCORE', 'LIMIT', 0, 1, 'WITHSCORES')[2]
   return { claim, digits(math.min(tonumber(next_score or now), now) - before), #plans - requested, unpack(plans) }
 end

@@ -9,8 +9,10 @@ interface ClaimRequest {
   readonly claimMs: number;
   /** No consumer claims for longer. A claim that ends later was made while Redis' clock was ahead, and expires now. */
   readonly maxClaimMs?: number;
-  /** Plans that have been pending for longer are claimed, too. */
+  /** Plans that have been pending for longer are claimed, too, unless they are part of a reported backlog. */
   readonly overdueMs: number;
+  /** Maximum number of overdue plans. The default is `limit`. */
+  readonly overdueLimit?: number;
   /** Plans that the caller gives back, with its claims on them. */
   readonly returned?: readonly (readonly [plan: string, claim: string])[];
 }
@@ -29,10 +31,10 @@ export interface Claimed {
 /** Claims plans that must be written. */
 export async function claimPlans(
   store: Store,
-  { limit, claimMs, maxClaimMs, overdueMs, returned = [] }: ClaimRequest,
+  { limit, claimMs, maxClaimMs, overdueMs, overdueLimit = limit, returned = [] }: ClaimRequest,
 ): Promise<Claimed> {
   const maxClaimUs = maxClaimMs === undefined ? '' : maxClaimMs * 1_000;
-  const numbers = [limit, claimMs * 1_000, overdueMs * 1_000, maxClaimUs];
+  const numbers = [limit, claimMs * 1_000, overdueMs * 1_000, maxClaimUs, overdueLimit];
   // The function returns the claim, microseconds, a number, and then the plans.
   const [claim, dueUs, overdue, ...plans] = (await call(store, 'claim', ...numbers, ...returned.flat())) as [
     string,
@@ -41,4 +43,12 @@ export async function claimPlans(
     ...string[],
   ];
   return { claim, plans, overdue, dueMs: Number(dueUs) / 1_000 };
+}
+
+/**
+ * Tells all consumers that this one is about to write `revision` and the changes after it, so that they do not claim
+ * those plans as overdue. The report expires after `validMs`, which must be less than their `overdueMs`.
+ */
+export async function reportBacklog(store: Store, revision: number, validMs: number): Promise<void> {
+  await call(store, 'report_backlog', revision, Math.ceil(validMs));
 }
