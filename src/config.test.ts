@@ -16,6 +16,15 @@ const engines = {
 const read = (env: Environment = {}) => readConfig({ ...engines, ...env });
 const warnings = (env: Environment = {}) => listWarnings(read(env), { ...engines, ...env });
 
+function listMistakes(env: Environment): string[] {
+  try {
+    read(env);
+    return [];
+  } catch (error) {
+    return String(error).split('\n  ').slice(1);
+  }
+}
+
 test('uses defaults for unset variables', () => {
   expect(read()).toMatchObject({
     apiHost: '127.0.0.1',
@@ -76,12 +85,65 @@ test.each<[string, string]>([
   ['RETRY_DELAYS_MS', '1000;2000'],
   ['ELASTICSEARCH_URLS', 'http://a,redis://b'],
   ['AUTH_ISSUER', 'issuer.example'],
+  ['REDIS_SENTINELS', ':50%ff@a'],
   ['LOG_LEVEL', 'loud'],
   ['FAILPOINT', 'sleep'],
   ['NAME_PREFIX', 'logs'],
   ['NAME_PREFIX', 'metrics-eu'],
 ])('rejects %s=%s', (name, value) => {
   expect(() => read({ [name]: value })).toThrow(`${name} must be`);
+});
+
+const restricted = Object.values(settings).filter(({ field }) => field.allowed !== 'any text');
+
+test.each(restricted.map(({ name }) => name))(
+  'the message about a wrong %s names the setting, and has neither a Markdown link nor the value',
+  (name) => {
+    const mistakes = listMistakes({ [name]: 'hunter2\t/hunter2' });
+    expect(mistakes).toEqual([expect.stringMatching(`^${name} must be `)]);
+    expect(mistakes[0]).not.toMatch(/\]\(|hunter2/);
+  },
+);
+
+describe('AUTH_ISSUERS', () => {
+  const issuer = 'https://login.example';
+
+  test.each([
+    ['[{issuer:https://login.example}]', 'is not valid JSON'],
+    ['{"issuer":"https://login.example"}', 'with square brackets'],
+    ['["https://login.example"]', 'entry 1: it must be an object'],
+    ['[null]', 'entry 1: it must be an object'],
+  ])('says why %s is not a list of entries', (AUTH_ISSUERS, expected) => {
+    expect(listMistakes({ AUTH_ISSUERS })).toEqual([expect.stringContaining(expected)]);
+  });
+
+  test.each<[object, string]>([
+    [{ issuer: undefined }, '"issuer" is missing'],
+    [{ issuer: 'hunter2' }, '"issuer" must be a URL'],
+    [{ audience: [] }, '"audience" must be a nonempty string, or a list'],
+    [{ audience: ['hunter2', 1] }, '"audience" must be a nonempty string, or a list'],
+    [{ orgClaim: '' }, '"orgClaim" must be the name of a claim'],
+    [{ rolesClaim: null }, '"rolesClaim" must be the name of a claim'],
+    [{ orgs: ['hunter2'] }, '"orgs" must be an object'],
+    [{ orgs: { 'hunter2@example.com': true } }, '"orgs" must be an object'],
+    [{ onlyListedOrgs: 'true' }, '"onlyListedOrgs" must be true or false'],
+    [{ scopes: { editor: ['hunter2'] } }, '"scopes" must be an object whose values are scopes separated'],
+    [{ clientSecret: 'hunter2' }, '"clientSecret" is unknown; the properties are issuer, audience,'],
+    [{ constructor: 'hunter2' }, '"constructor" is unknown'],
+  ])('names the entry, the property, and the expected form, but no value, for %j', (wrong, expected) => {
+    const mistakes = listMistakes({ AUTH_ISSUERS: JSON.stringify([{ issuer }, { issuer, ...wrong }]) });
+    expect(mistakes).toEqual([expect.stringContaining(`AUTH_ISSUERS entry 2: ${expected}`)]);
+    expect(mistakes[0]).not.toMatch(/\]\(|hunter2/);
+  });
+
+  test('reports the mistakes of all entries at once', () => {
+    const entries = [{ url: issuer }, { issuer, orgs: [] }];
+    expect(listMistakes({ AUTH_ISSUERS: JSON.stringify(entries) })).toEqual([
+      expect.stringContaining('entry 1: "issuer" is missing'),
+      expect.stringContaining('entry 1: "url" is unknown'),
+      expect.stringContaining('entry 2: "orgs" must be'),
+    ]);
+  });
 });
 
 test('accepts the ends of a range', () => {
@@ -183,7 +245,9 @@ describe('an issuer without TLS', () => {
     'http://localhost.example',
   ])('is rejected elsewhere unless AUTH_HTTP_ISSUER allows it: %s', (issuer) => {
     expect(() => read({ AUTH_ISSUER: issuer })).toThrow('AUTH_ISSUER must be https');
-    expect(() => read({ AUTH_ISSUERS: JSON.stringify([{ issuer }]) })).toThrow('must be https');
+    expect(() => read({ AUTH_ISSUERS: JSON.stringify([{ issuer }]) })).toThrow(
+      'AUTH_ISSUERS entry 1: "issuer" must be https',
+    );
     const allowed = { AUTH_ISSUER: issuer, AUTH_HTTP_ISSUER: 'allow' };
     expect(read(allowed).authIssuer).toBe(issuer);
     expect(warnings(allowed)).toEqual([expect.stringContaining('AUTH_ISSUER is not https')]);

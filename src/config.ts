@@ -71,9 +71,11 @@ function read(
     return undefined;
   }
   const value = field.parse(text);
+  if (value !== undefined) return value;
   // The value is not shown, because it may contain a password.
-  if (value === undefined) mistakes.push(`${name} must be ${field.allowed}`);
-  return value;
+  const found = field.listMistakes?.(text) ?? [`must be ${field.allowed}`];
+  mistakes.push(...found.map((mistake) => `${name} ${mistake}`));
+  return undefined;
 }
 
 function isSet(env: Environment, name: string): boolean {

@@ -1,7 +1,6 @@
 import { expect, test } from 'bun:test';
 import { documented, noClaims, withIssuer } from '../../test/support/documented-issuers.ts';
 import { type Members, startIssuer, withScopeList } from '../../test/support/issuer.ts';
-import { readConfig } from '../config.ts';
 import { authenticationOf } from '../roles/authentication.fixture.ts';
 
 const issuer = await startIssuer();
@@ -193,16 +192,4 @@ test('several issuers, each with its own rules and keys', async () => {
   expect(await verify(await bearer(issuer, { iss: other.url, aud: 'b' }))).toHaveProperty('code');
   expect(await verify(await bearer(other, { iss: issuer.url }))).toHaveProperty('code');
   expect(await verify(await bearer(other, { aud: 'planbase' }))).toHaveProperty('code');
-});
-
-test.each([
-  '{}',
-  '[{"issuer":"x"}]',
-  '[{"issuer":"https://a","audience":[]}]',
-  '[{"issuer":"https://a","orgClaim":""}]',
-  '[{"issuer":"https://a","audiences":"b"}]',
-  '[{"issuer":"https://a","orgs":[]}]',
-  '[{"issuer":"https://a","onlyListedOrgs":"true"}]',
-])('the setting %s is refused', (AUTH_ISSUERS) => {
-  expect(() => readConfig({ AUTH_ISSUERS })).toThrow('AUTH_ISSUERS must be a JSON list of issuers');
 });

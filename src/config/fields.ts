@@ -7,6 +7,11 @@ export interface Field<Value> {
   parse(text: string): Value | undefined;
   /** The allowed values, as the end of a sentence that begins with "must be". */
   readonly allowed: string;
+  /**
+   * Says what is wrong with a text that `parse` has refused, where `allowed` would not be enough to find the mistake.
+   * Each line is printed after the setting's name, and must not quote a value.
+   */
+  listMistakes?(text: string): string[];
 }
 
 export const text: Field<string> = { parse: (value) => value, allowed: 'any text' };
@@ -38,17 +43,22 @@ export const sentinels: Field<
   readonly { readonly host: string; readonly port: number; readonly password?: string }[]
 > = {
   parse: (value) => parseList(value, parseSentinel),
-  allowed: '`host:port` or `:password@host:port`, separated by commas',
+  allowed: '`host:port` or `:password@host:port`, separated by commas, with passwords percent-encoded',
 };
 
 function parseSentinel(value: string) {
   const address = /^[^\s/?#]+$/.test(value) ? URL.parse(`redis://${encodePercent(value)}`) : null;
   if (!address?.hostname) return undefined;
-  return {
-    host: address.hostname.replace(/^\[(.*)\]$/, '$1'),
-    port: Number(address.port || 26_379),
-    ...(address.password && { password: decodeURIComponent(address.password) }),
-  };
+  try {
+    return {
+      host: address.hostname.replace(/^\[(.*)\]$/, '$1'),
+      port: Number(address.port || 26_379),
+      ...(address.password && { password: decodeURIComponent(address.password) }),
+    };
+  } catch {
+    // The password has an escape that is not UTF-8, such as `%ff`.
+    return undefined;
+  }
 }
 
 /** Parameters of a request, as the query of a URL. */

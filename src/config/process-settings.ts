@@ -125,7 +125,12 @@ export const issuerSettings = {
     url('http:', 'https:'),
     "Identity provider's issuer URL. Must be `https` unless it is a loopback address",
   ),
-  authIssuers: setting('AUTH_ISSUERS', issuers, '[]', 'Claim mappings and additional identity providers'),
+  authIssuers: setting(
+    'AUTH_ISSUERS',
+    issuers,
+    '[]',
+    '[Claim mappings and additional identity providers](../operate/sign-in.md#provider-properties)',
+  ),
   authHttpIssuer: setting(
     'AUTH_HTTP_ISSUER',
     choice('refuse', 'allow'),

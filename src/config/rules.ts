@@ -10,10 +10,12 @@ export function findConflicts(config: Config): string[] {
     mistakes.push(`BODIES_BYTES must be at least ${minBytes}, four times BODY_BYTES`);
   if (config.orgBodiesBytes < minBytes)
     mistakes.push(`ORG_BODIES_BYTES must be at least ${minBytes}, four times BODY_BYTES`);
-  if (hasInsecureIssuer(config) && config.authHttpIssuer === 'refuse')
-    mistakes.push(
-      'AUTH_ISSUER must be https, unless it is on a loopback address; set AUTH_HTTP_ISSUER=allow to accept it anyway',
-    );
+  if (config.authHttpIssuer === 'refuse') {
+    for (const place of locateInsecureIssuers(config))
+      mistakes.push(
+        `${place} must be https, unless it is on a loopback address; set AUTH_HTTP_ISSUER=allow to accept it anyway`,
+      );
+  }
   if (config.elasticsearchApiKey !== undefined && config.elasticsearchUrls?.some(hasCredentials))
     mistakes.push(
       'ELASTICSEARCH_API_KEY is set, and ELASTICSEARCH_URLS has a user or password; remove one of them',
@@ -28,8 +30,8 @@ export function findDangers(config: Config): string[] {
     dangers.push(
       'AUTH_ORGS=off: organizations are not separated, so every token can read and change every plan.',
     );
-  if (hasInsecureIssuer(config))
-    dangers.push('AUTH_ISSUER is not https: anyone who controls the network can forge tokens.');
+  for (const place of locateInsecureIssuers(config))
+    dangers.push(`${place} is not https: anyone who controls the network can forge tokens.`);
   return dangers;
 }
 
@@ -46,11 +48,15 @@ function hasCredentials(url: string): boolean {
   return username !== '' || password !== '';
 }
 
-function hasInsecureIssuer({ authIssuer, authIssuers }: Config): boolean {
-  return [authIssuer, ...authIssuers.map(({ issuer }) => issuer)].some((issuer) => {
-    const url = URL.parse(issuer);
-    return (
-      url?.protocol === 'http:' && !/^(localhost|.+\.localhost|127(\.\d+){3}|\[::1\])$/.test(url.hostname)
-    );
-  });
+/** Returns the setting or entry of each issuer without TLS. An entry that repeats `AUTH_ISSUER` is left out. */
+function locateInsecureIssuers({ authIssuer, authIssuers }: Config): string[] {
+  const entries = authIssuers.flatMap(({ issuer }, index) =>
+    issuer !== authIssuer && isInsecure(issuer) ? [`AUTH_ISSUERS entry ${index + 1}: "issuer"`] : [],
+  );
+  return isInsecure(authIssuer) ? ['AUTH_ISSUER', ...entries] : entries;
+}
+
+function isInsecure(issuer: string): boolean {
+  const url = URL.parse(issuer);
+  return url?.protocol === 'http:' && !/^(localhost|.+\.localhost|127(\.\d+){3}|\[::1\])$/.test(url.hostname);
 }
