@@ -1,4 +1,4 @@
-import type { Config } from '../config.ts';
+import type { Config, Environment } from '../config.ts';
 import { openSearch, type Search } from '../es/client.ts';
 import { toReason } from '../lib/error-reason.ts';
 import { hidePasswords } from '../lib/hide-passwords.ts';
@@ -46,10 +46,10 @@ export const doctor = defineCommand(
     exitCodes: '0 nothing to do, 1 something needs action, 2 invalid options or settings.',
     examples: ['doctor', 'doctor --json'],
   },
-  ({ values, env }) => withConfig(env, (config) => checkAll(config, values)),
+  ({ values, env }) => withConfig(env, (config) => checkAll(config, values, env)),
 );
 
-async function checkAll(config: Config, values: Values<typeof options>): Promise<number> {
+async function checkAll(config: Config, values: Values<typeof options>, env: Environment): Promise<number> {
   const { json, token, 'rabbitmq-management': management } = values;
   const { authIssuer, authIssuers, redisUrl, rabbitmqUrl, elasticsearchUrls } = config;
   const issuers = [...new Set([authIssuer, ...authIssuers.map(({ issuer }) => issuer)])];
@@ -58,9 +58,9 @@ async function checkAll(config: Config, values: Values<typeof options>): Promise
   const found = await Promise.all([
     orUnreachable('redis', 'REDIS_URL', withRedis(config)),
     orUnreachable('rabbitmq', 'RABBITMQ_URL', checkRabbitmq(rabbitmqUrl)),
-    ...(management === undefined
-      ? []
-      : [orUnreachable('rabbitmq', '--rabbitmq-management', checkQueues(management, config))]),
+    management === undefined
+      ? checkLocalQueues(config, env)
+      : orUnreachable('rabbitmq', '--rabbitmq-management', checkQueues(management, config)),
     orUnreachable('elasticsearch', 'ELASTICSEARCH_URLS', withElasticsearch(config)),
     checkKernel({
       redis: [redisUrl],
@@ -102,6 +102,19 @@ async function orUnreachable(
     const problem = `It could not be checked: ${toReason(error)}.`;
     return [{ part, problem, fix: `Start it, or check ${setting} and that user's permissions.` }];
   }
+}
+
+/**
+ * Checks the queues with the management API whose address `./dev` passes to its commands. Planbase works without that
+ * API, so unless `--rabbitmq-management` asks for it, its absence is only a note.
+ */
+async function checkLocalQueues(config: Config, env: Environment): Promise<(Finding | Note)[]> {
+  const unchecked: Note = {
+    part: 'rabbitmq',
+    note: 'Its nodes and queues were not checked. To find a stalled queue, add --rabbitmq-management URL.',
+  };
+  const url = env['RABBITMQ_MANAGEMENT_URL'];
+  return url ? checkQueues(url, config).catch(() => [unchecked]) : [unchecked];
 }
 
 async function withRedis(config: Config): Promise<(Finding | Note)[]> {

@@ -113,6 +113,19 @@ test('finds unwatched disks and engines that do not respond', async () => {
   );
 });
 
+test('checks the queues of a local instance without an option, and says so when it cannot', async () => {
+  const check = async (more: object) => {
+    const { findings, notes } = await run([], more);
+    return {
+      findings: findings.filter(({ part }) => part === 'rabbitmq'),
+      isChecked: !notes.some((note) => note.includes('queues were not checked')),
+    };
+  };
+  expect(await check({})).toEqual({ findings: [], isChecked: true });
+  const unreachable = { RABBITMQ_MANAGEMENT_URL: `http://127.0.0.1:${freePort()}` };
+  expect(await check(unreachable)).toEqual({ findings: [], isChecked: false });
+});
+
 test('says what the API accepts of a token', async () => {
   const ofIssuer = async (value: string) =>
     (await findAll(['--token', value])).filter(({ part }) => part === 'issuer').map(({ problem }) => problem);

@@ -26,3 +26,55 @@ test('finds alarms, and own queues that are no quorum queues or lack copies', as
     { fix: expect.stringContaining('delete_queue own.search.dead') },
   ]);
 });
+
+/** Checks a work queue that has each of these states in turn, and then keeps the last one. The other one is healthy. */
+async function checkStates(states: readonly object[], rabbitmqUrl = 'amqp://broker', vhost = '/') {
+  const healthy = { vhost, type: 'quorum', members: ['a'], online: ['a'] };
+  let waits = 0;
+  const listQueues = () => [
+    { ...healthy, name: 'own.search', ...(states[waits] ?? states.at(-1)) },
+    { ...healthy, name: 'own.search.bulk' },
+  ];
+  await using management = Bun.serve({
+    hostname: '127.0.0.1',
+    port: 0,
+    fetch: ({ url }) => Response.json(url.endsWith('/nodes') ? [{ name: 'a' }] : listQueues()),
+  });
+  const config = { namePrefix: 'own', retryDelaysMs: [100], rabbitmqUrl };
+  const findings = await checkQueues(management.url.href, config, async () => {
+    waits += 1;
+  });
+  return { findings, waits };
+}
+
+const withRetries = (...counts: number[]) => counts.map((count) => ({ messages_dlx: count }));
+
+test.each([
+  ['a queue without an online member', [{ online: [] }], 'no online member'],
+  ['a work queue that stays missing', [{ name: 'other' }], 'own.search is missing'],
+  ['a retry that stays in its queue', withRetries(1), 'messages_dlx is 1'],
+  ['retries that pile up', withRetries(1, 1, 2, 5), 'messages_dlx is 5'],
+])('advises a restart of RabbitMQ for %s', async (_title, states, problem) => {
+  expect((await checkStates(states)).findings).toMatchObject([
+    { problem: expect.stringContaining(problem), fix: expect.stringMatching(/^Restart RabbitMQ/) },
+  ]);
+});
+
+test.each([
+  ['a queue that is being created', [{ name: 'other' }, { online: [] }, {}]],
+  ['a retry that is passing through', withRetries(1, 1, 0)],
+  ['a steady flow of retries', withRetries(1, 3, 2, 4)],
+  ['a queue that empties one retry at a time', [9, 8].map((messages) => ({ messages, messages_dlx: 1 }))],
+])('reports nothing for %s', async (_title, states) => {
+  expect((await checkStates(states)).findings).toEqual([]);
+});
+
+test('does not wait for further readings of a healthy queue', async () => {
+  expect(await checkStates([{ messages: 3, messages_dlx: 0 }])).toEqual({ findings: [], waits: 0 });
+});
+
+test("reports only queues in the installation's own virtual host", async () => {
+  const states = [{ online: [] }];
+  expect((await checkStates(states, 'amqp://broker', 'shop/test')).findings).toEqual([]);
+  expect((await checkStates(states, 'amqp://broker/shop%2Ftest', 'shop/test')).findings).toHaveLength(1);
+});

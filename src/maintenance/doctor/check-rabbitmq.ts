@@ -1,6 +1,7 @@
+import querystring from 'node:querystring';
 import type { Config } from '../../config.ts';
 import { AdminChannel } from '../../consumers/queues/admin-channel.ts';
-import { declarations } from '../../consumers/queues/topology.ts';
+import { declarations, workQueues } from '../../consumers/queues/topology.ts';
 import { Names } from '../../names.ts';
 import { type Finding, isAtLeast } from './finding.ts';
 
@@ -9,6 +10,10 @@ const part = 'rabbitmq';
 const minVersion = [3, 10] as const;
 const maxCopies = 3;
 const answerMs = 5_000;
+/** A quorum queue reports its statistics at this interval by default, so an earlier reading would repeat the last one. */
+const statisticsEveryMs = 5_000;
+/** How many further readings must show a queue's symptom before it is reported. */
+const confirmations = 6;
 
 /** Checks the version of the broker. */
 export async function checkRabbitmq(url: string): Promise<Finding[]> {
@@ -31,21 +36,86 @@ interface Node {
 
 interface Queue {
   readonly name: string;
+  readonly vhost?: string;
   readonly type?: string;
   readonly members?: readonly string[];
+  /** The members that are running. */
+  readonly online?: readonly string[];
+  /** All messages, including those of `messages_dlx`. */
+  readonly messages?: number;
+  /** Messages that wait to be moved to another queue, as a retry does when its delay has ended. */
+  readonly messages_dlx?: number;
 }
 
-/** Checks nodes and queues, which AMQP does not show, with the management API. */
+/**
+ * Checks nodes and queues, which AMQP does not show, with the management API. Takes 30 seconds if a queue has stalled.
+ * Without `rabbitmqUrl`, it checks the queues of all virtual hosts.
+ */
 export async function checkQueues(
   managementUrl: string,
-  { namePrefix, retryDelaysMs }: Pick<Config, 'namePrefix' | 'retryDelaysMs'>,
+  config: Pick<Config, 'namePrefix' | 'retryDelaysMs'> & Partial<Pick<Config, 'rabbitmqUrl'>>,
+  sleep: (ms: number) => Promise<void> = Bun.sleep,
 ): Promise<Finding[]> {
-  const own = new Set(declarations(new Names(namePrefix), retryDelaysMs).map(({ wireName }) => wireName));
+  const { namePrefix, retryDelaysMs, rabbitmqUrl } = config;
+  const names = new Names(namePrefix);
+  const own = new Set(declarations(names, retryDelaysMs).map(({ wireName }) => wireName));
+  const isOwn = ({ name, vhost }: Queue) =>
+    own.has(name) && (rabbitmqUrl === undefined || vhost === toVhost(rabbitmqUrl));
   // The documented answers of the management API.
   const nodes = (await get(managementUrl, 'nodes')) as readonly Node[];
-  const queues = ((await get(managementUrl, 'queues')) as readonly Queue[]).filter(({ name }) =>
-    own.has(name),
+  const readQueues = async () => ((await get(managementUrl, 'queues')) as readonly Queue[]).filter(isOwn);
+  const queues = await readQueues();
+  // A healthy queue looks stalled for a moment, while it starts or a retry passes through it.
+  let stalled = listSuspects(queues, names);
+  for (let reading = 0; reading < confirmations && stalled.length > 0; reading++) {
+    await sleep(statisticsEveryMs);
+    const suspects = listSuspects(await readQueues(), names);
+    stalled = suspects.filter((now) => stalled.some((before) => isStillStalled(before, now)));
+  }
+  return [...stalled.map(describeStall), ...checkAlarmsAndCopies(nodes, queues)];
+}
+
+/** Reads the virtual host as amqplib does. */
+const toVhost = (rabbitmqUrl: string) => querystring.unescape(new URL(rabbitmqUrl).pathname.slice(1)) || '/';
+
+const isOffline = ({ online }: Queue) => online?.length === 0;
+
+/**
+ * Returns the queues that are offline or hold retries back. A missing work queue counts as offline, because RabbitMQ 4.2
+ * removes a queue that fails to start. Before Planbase's first start, there are no queues at all, which is no fault.
+ */
+function listSuspects(queues: readonly Queue[], names: Names): Queue[] {
+  if (queues.length === 0) return [];
+  const missing = workQueues
+    .map(({ name }) => ({ name: names.queue(name), online: [] }))
+    .filter(({ name }) => !queues.some((queue) => queue.name === name));
+  return [...missing, ...queues.filter((queue) => isOffline(queue) || (queue.messages_dlx ?? 0) > 0)];
+}
+
+function isStillStalled(before: Queue, now: Queue): boolean {
+  if (now.name !== before.name) return false;
+  if (isOffline(before) || isOffline(now)) return isOffline(before) && isOffline(now);
+  // While retries keep passing through, each reading may catch some. But then a count also falls at times.
+  return (
+    (now.messages_dlx ?? 0) >= (before.messages_dlx ?? 0) && (now.messages ?? 0) >= (before.messages ?? 0)
   );
+}
+
+/**
+ * Both symptoms appear when RabbitMQ has lost `rabbit_fifo_dlx_sup`, the supervisor of the workers that move retries and
+ * dead letters. Only a restart brings it back (seen in 3.10.8 and 4.2.5).
+ */
+function describeStall(queue: Queue): Finding {
+  const problem = isOffline(queue)
+    ? `${queue.name} is missing or has no online member, so it neither accepts nor delivers messages.`
+    : `${queue.name} is not passing on its retries or dead letters (messages_dlx is ${queue.messages_dlx}), so their plans stay failed.`;
+  const fix =
+    'Restart RabbitMQ before you delete any queue or data. It may have lost its process rabbit_fifo_dlx_sup: ' +
+    'see docs/operate/troubleshoot.md#a-queue-has-stalled';
+  return { part, problem, fix };
+}
+
+function checkAlarmsAndCopies(nodes: readonly Node[], queues: readonly Queue[]): Finding[] {
   const findings: Finding[] = [];
   const add = (problem: string, fix: string) => findings.push({ part, problem, fix });
   for (const { name, mem_alarm, disk_free_alarm } of nodes) {
