@@ -5,6 +5,7 @@ import { patience } from '../../test/support/patience.ts';
 import { withOwnInstance } from '../own-instance.ts';
 import { reportFolder } from '../reports.ts';
 import { newerEngines } from '../tools/newer-engines.ts';
+import { describeBrokerFault } from './broker-fault.ts';
 import { type Chosen, listTools, toTitle } from './choose.ts';
 import { describeFailures } from './failures.ts';
 import { dependsOnStage, SuiteQueue } from './queue.ts';
@@ -138,6 +139,8 @@ async function runPrinted(
   };
   const result = await runWithTools(chosen, surroundings, instance);
   const failures = signal.aborted ? [] : describeFailures(chosen, result, choices);
+  if (failures.length > 0 && chosen.suite.needsEngines)
+    failures.push(...describeBrokerFault(instance.logFolder));
   console.log([describeEnd(chosen, result), ...failures].join('\n'));
   return [chosen, result, failures];
 }
