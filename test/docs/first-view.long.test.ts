@@ -41,11 +41,11 @@ async function readAll(selector: string): Promise<string[]> {
   return page.locator(selector).allTextContents();
 }
 
-const storeSections = ['plans', 'history', 'bulk', 'elastic', 'sign-in', 'operations'];
+const storeSections = ['plans', 'history', 'bulk', 'sign-in', 'operations'];
 
-test('Swagger UI begins with the store, and ends with insurance', async () => {
+test('Swagger UI begins with the store, and ends with insurance and the requests of Elasticsearch clients', async () => {
   await open(`${api}/docs`);
-  expect(await readAll('.opblock-tag > a')).toEqual([...storeSections, 'insurance']);
+  expect(await readAll('.opblock-tag > a')).toEqual([...storeSections, 'insurance', 'elastic']);
   const shown = await readAll('.opblock-summary-operation-id');
   const listed = sections.flatMap(({ operationIds }) => operationIds);
   expect(shown[0]).toBe('createPlan');
@@ -55,7 +55,7 @@ test('Swagger UI begins with the store, and ends with insurance', async () => {
 
 test('Swagger UI has no empty section with INSURANCE=off', async () => {
   await open(`${storeOnly}/docs`);
-  expect(await readAll('.opblock-tag > a')).toEqual(storeSections);
+  expect(await readAll('.opblock-tag > a')).toEqual([...storeSections, 'elastic']);
 });
 
 test.each([

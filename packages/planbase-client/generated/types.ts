@@ -15,7 +15,7 @@ export interface paths {
         put?: never;
         /**
          * Create a plan
-         * @description Creates a plan and everything in it. Every `objectId` must be unique across the store, or the request fails with 409 `object-owned`. That includes services, even if other plans cover the same ones, so prefix the IDs in a plan with the plan's own ID, as in `example.com:P-100:2026:eye-exam`. To identify the same service across plans, use the benefit's `code`. The new plan becomes searchable within about a second; send `Prefer: wait=5` to wait for that.
+         * @description Creates a plan and everything in it. Every `objectId` must be unique across the store, or the request fails with 409 `object-owned`. That includes services, even if other plans cover the same ones, so prefix the IDs in a plan with the plan's own ID, as in `example.com:P-100:2026:eye-exam`. To identify the same service across plans, use the benefit's `code`. The new plan becomes searchable within about a second; send `Prefer: wait=5` to wait up to five seconds for that, and read the outcome in `Indexing-State`.
          */
         post: operations["createPlan"];
         delete?: never;
@@ -132,8 +132,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Search without a query
-         * @description Without parameters, finds all of the caller's plans, and returns the first ten. To send a body, use `POST`: a `GET` with a body gets 400.
+         * Search by URL
+         * @description Finds the caller's plans that match `q`, or all of them without it, and by default returns the first ten. To send a body, use `POST`: a `GET` with a body gets 400.
          */
         get: operations["listPlanIndex"];
         put?: never;
@@ -156,8 +156,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Count all plans
-         * @description Counts the caller's plans. To send a query, use `POST`: a `GET` with a body gets 400.
+         * Count by URL
+         * @description Counts the caller's plans that match `q`, or all of them without it. To send a body, use `POST`: a `GET` with a body gets 400.
          */
         get: operations["countWholePlanIndex"];
         put?: never;
@@ -6548,7 +6548,7 @@ export interface components {
          */
         HistoryTo: string;
         /**
-         * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable; `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
+         * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
          * @example wait=5
          */
         Prefer: string;
@@ -6808,7 +6808,7 @@ export interface operations {
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable; `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -8358,7 +8358,7 @@ export interface operations {
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable; `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -8504,7 +8504,7 @@ export interface operations {
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable; `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -8575,7 +8575,7 @@ export interface operations {
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable; `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -8808,7 +8808,7 @@ export interface operations {
                  */
                 "Change-Reason"?: components["parameters"]["ChangeReason"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable; `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
@@ -9003,7 +9003,7 @@ export interface operations {
                 /** @description A unique ID, such as a UUID, for all the writes of one change, so that they can be listed and undone together. `Change-Reason` is its name. A transaction without this header gets a new ID. */
                 "Change-Set"?: components["parameters"]["ChangeSet"];
                 /**
-                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable; `Indexing-State` reports the result. The wait ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
+                 * @description Preferences (RFC 7240). `wait=N` waits up to N seconds (at most 30) for the write to become searchable. The write succeeds either way, and `Indexing-State` gives the outcome. The wait covers only this request's plans, which are indexed after those that your organization's running import has already stored. It ends early if the server is shutting down or too many requests are waiting. `return=minimal` omits the response body. `handling=strict` also rejects likely mistakes: a `state` that does not exist, or a `validTo` before `validFrom`. Other writes accept these values, so you can always send back what is stored.
                  * @example wait=5
                  */
                 Prefer?: components["parameters"]["Prefer"];
