@@ -82,9 +82,9 @@ function toBunCommand(program: string): string {
   return `TOKEN=$(./dev token) node_modules/.bin/bun - <<'JS'\n${adapted}JS\n`;
 }
 
-test('the README stores, finds, imports, and changes plans, and runs the eight queries, as shown', async () => {
+test('the README stores, finds, and changes a plan, and runs the eight queries, as shown', async () => {
   const examples = readExamples(await readPage('README.md'));
-  expect(examples).toHaveLength(6);
+  expect(examples).toHaveLength(4);
   await expectShownOutput(examples);
 });
 
@@ -103,12 +103,12 @@ test('the JavaScript program of docs/store/search.md finds its plan', async () =
   await expectShownOutput([loadPlans, { commands: toBunCommand(program), output: 'Cedar Choice\n' }]);
 });
 
-test('the commands of docs/store/api.md run as shown, and its program changes both plans', async () => {
+test('the commands of docs/store/api.md run as shown, and its programs find a plan and change both plans', async () => {
   await Bun.write(join(checkout, 'program.ts'), await readSnippets('ts'));
   const readPlans = `curl -fsS -H "Authorization: Bearer $token" "${url}/v1/plans/example.com:"{cedar,willow}`;
   await expectShownOutput([
     ...readExamples(await readPage('docs/store/api.md')),
-    { commands: 'node_modules/.bin/bun program.ts\n', output: 'Cedar Choice\n' },
+    { commands: 'node_modules/.bin/bun program.ts\n', output: 'Cedar Choice\nexample.com:cedar\n' },
     {
       commands: `${readPlans} | jq -c '[.issuer, .planCostShares.copay]'\n`,
       output: '["Forest Health",22]\n["Forest Health",40]\n',
