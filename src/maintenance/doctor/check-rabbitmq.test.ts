@@ -29,7 +29,7 @@ test('finds alarms, and own queues that are no quorum queues or lack copies', as
 
 /** Checks a work queue that has each of these states in turn, and then keeps the last one. The other one is healthy. */
 async function checkStates(states: readonly object[], rabbitmqUrl = 'amqp://broker', vhost = '/') {
-  const healthy = { vhost, type: 'quorum', members: ['a'], online: ['a'] };
+  const healthy = { vhost, type: 'quorum', members: ['a'], online: ['a'], messages: 9 };
   let waits = 0;
   const listQueues = () => [
     { ...healthy, name: 'own.search', ...(states[waits] ?? states.at(-1)) },
@@ -52,6 +52,11 @@ const withRetries = (...counts: number[]) => counts.map((count) => ({ messages_d
 test.each([
   ['a queue without an online member', [{ online: [] }], 'no online member'],
   ['a work queue that stays missing', [{ name: 'other' }], 'own.search is missing'],
+  [
+    'a work queue that appears only while it tries to start',
+    [{ name: 'other' }, { messages: undefined }, { name: 'other' }],
+    'own.search is missing',
+  ],
   ['a retry that stays in its queue', withRetries(1), 'messages_dlx is 1'],
   ['retries that pile up', withRetries(1, 1, 2, 5), 'messages_dlx is 5'],
 ])('advises a restart of RabbitMQ for %s', async (_title, states, problem) => {

@@ -86,10 +86,15 @@ const isOffline = ({ online }: Queue) => online?.length === 0;
  */
 function listSuspects(queues: readonly Queue[], names: Names): Queue[] {
   if (queues.length === 0) return [];
+  // During each attempt to start, such a queue is listed as online, but without statistics. Those can also be turned off.
+  const hasStatistics = ({ messages }: Queue) => messages !== undefined;
+  const existing = queues.some(hasStatistics)
+    ? queues.filter((queue) => hasStatistics(queue) || isOffline(queue))
+    : queues;
   const missing = workQueues
     .map(({ name }) => ({ name: names.queue(name), online: [] }))
-    .filter(({ name }) => !queues.some((queue) => queue.name === name));
-  return [...missing, ...queues.filter((queue) => isOffline(queue) || (queue.messages_dlx ?? 0) > 0)];
+    .filter(({ name }) => !existing.some((queue) => queue.name === name));
+  return [...missing, ...existing.filter((queue) => isOffline(queue) || (queue.messages_dlx ?? 0) > 0)];
 }
 
 function isStillStalled(before: Queue, now: Queue): boolean {
