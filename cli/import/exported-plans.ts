@@ -3,6 +3,7 @@ import { type MarketName, toMarketPath } from '../../insurance/plan-files/declar
 import { isFromCms } from '../../insurance/plan-files/imported-plan.ts';
 import type { StoredPlan } from '../../insurance/plan-files/layout.ts';
 import { Revisions } from '../../insurance/plan-files/revisions.ts';
+import { nameSeries, type Series } from '../../insurance/plan-files/series.ts';
 import { covers, guessWhereabouts, type Selection, select } from '../../src/plan/selection.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import type { components } from '../../src/routes/generated/types.ts';
@@ -57,7 +58,7 @@ export class ExportedPlans implements StoredPlans {
   async find(objectId: string, plan: Plan | undefined) {
     const selection = select([plan ?? guessWhereabouts(objectId)]);
     await this.#downloads.loadPlan(objectId, selection);
-    const series = plan && toSeries(plan);
+    const series = plan && nameSeries(plan);
     if (series !== undefined) this.#series.set(series, selection);
     const stored = this.#plans.get(objectId);
     if (stored === undefined) return undefined;
@@ -117,6 +118,12 @@ export class ExportedPlans implements StoredPlans {
     return found.revision === revision ? 'deleted' : 'kept';
   }
 
+  async listSeries(wanted: readonly Series[]): Promise<readonly string[]> {
+    for (const series of wanted) await this.#downloads.load(select([series]));
+    const names = new Set(wanted.map(nameSeries));
+    return [...this.#plans].filter(([, { series }]) => names.has(series)).map(([objectId]) => objectId);
+  }
+
   /** Returns stored plans that the file lacks, although it has others of their series. */
   async listMissing(): Promise<readonly string[]> {
     for (const selection of this.#series.values()) await this.#downloads.load(selection);
@@ -138,7 +145,7 @@ export class ExportedPlans implements StoredPlans {
       revision,
       // An export has each plan in its canonical form.
       hash: Bun.hash(line.subarray(line.indexOf(openingBrace, 1), -1)),
-      series: toSeries(plan),
+      series: nameSeries(plan),
       summary: plan._org === this.#org ? summarize(plan) : undefined,
       isFound: false,
     });
@@ -148,12 +155,6 @@ export class ExportedPlans implements StoredPlans {
 const openingBrace = 0x7b;
 
 const hash = (plan: Plan): number | bigint => Bun.hash(toCanonicalText(plan));
-
-/** Returns what plans have in common that are published together; undefined for a plan without a year. */
-function toSeries({ _org, planYear, state, issuer, attributes }: Plan): string | undefined {
-  if (planYear === undefined) return undefined;
-  return JSON.stringify([_org, planYear, state, issuer, attributes?.['source']]);
-}
 
 function summarize({
   objectId,

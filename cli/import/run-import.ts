@@ -4,6 +4,7 @@ import { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { ApiTarget } from '../drugs/api-target.ts';
 import { readWithDrugs } from '../drugs/drug-files.ts';
+import { findOrgAnyway } from '../sign-in/me.ts';
 import { hasInsurance } from '../up/has-insurance.ts';
 import { confirmColumns } from './confirm-columns.ts';
 import { importJson } from './import-json.ts';
@@ -64,9 +65,12 @@ function importFiles(paths: readonly string[], options: ImportOptions): Promise<
 }
 
 async function importPlans(paths: readonly string[], options: ImportOptions): Promise<number> {
+  // The review of columns also works without a token. The import itself then reports what is wrong.
+  const findOrg = async () =>
+    options.org ?? (await findOrgAnyway(options.api, options.signal).catch(() => undefined));
   const files = await openFiles(
     paths.map((path) => Bun.file(path)),
-    options.columns,
+    options.columns && { ...options.columns, findOrg },
   );
   if (options.columns !== undefined) await confirmColumns(files?.columns, options.columns);
   if (files === undefined) return await importJson(paths, options);

@@ -63,15 +63,23 @@ export async function decideNew(
   const mayLookDifferent = stated.isEdit || stated.revision !== undefined || plan?.premiums !== undefined;
   const found =
     (compares || mayLookDifferent) && (await stored?.isReadable()) && (await stored?.find(objectId, plan));
+  let former: Plan | undefined;
   if (found) {
     if (found.isSame && plan !== undefined) return toIdentical(plan, found.revision, cells);
-    const former = await stored?.revisions.readPlan(objectId, found.revision);
+    former = await stored?.revisions.readPlan(objectId, found.revision);
     if (former !== undefined && agreesWith(stated, former, rules)) return toUnchanged(former, found.revision);
   }
-  const decision = await toNew(stated, plan, cells, stored);
+  const decision = addWarnings(await toNew(stated, plan, cells, stored), stated, former);
   if (plan !== undefined || (await stored?.find(objectId, plan)) === undefined) return decision;
   // The row lacks columns that a new plan needs, but that does not matter for a stored one.
   return { ...decision, kind: 'kept', cells: [], notes: [{ text: 'already stored', remedy: 'replace' }] };
+}
+
+function addWarnings(decision: Decision, stated: StatedPlan, former: Plan | undefined): Decision {
+  // If a plan is sent as a new one, the API keeps the stored plan.
+  const edited = decision.kind === 'new' ? undefined : decision.plan;
+  const warnings = former && stated.listWarnings?.(former, edited);
+  return warnings?.length ? { ...decision, warnings } : decision;
 }
 
 /** Whether a stored plan has all that the file states, and no other benefits or rates. */
@@ -144,10 +152,23 @@ export async function decide(
   if (found.isSame && plan !== undefined) return toIdentical(plan, found.revision, cells);
   const newest = await stored.revisions.readNewest(objectId, found.revision);
   const base = await findBase(stated, newest, stored.revisions, rules);
-  if ('plan' in base) return update(stated, base, newest, rules, plan);
-  return agreesWith(stated, newest.plan, rules)
-    ? toUnchanged(newest.plan, newest.revision)
-    : toKept(newest.plan, [], base);
+  const decision =
+    'plan' in base ? update(stated, base, newest, rules, plan) : leaveAlone(stated, newest, rules, base);
+  return addWarnings(decision, stated, newest.plan);
+}
+
+/** Decides about a plan that the files may not change. The reason is reported only if they would change it. */
+function leaveAlone(
+  stated: StatedPlan,
+  newest: NewestPlan,
+  rules: Partial<MergeRules>,
+  reason: Note,
+): Decision {
+  const { plan, cells, missing } = mergeStated(stated, newest.plan, rules);
+  const isComplete = missing.length === 0 && cells.every(({ isIgnored }) => stated.isEdit && isIgnored);
+  return isComplete && plan !== undefined && areSamePlans(plan, newest.plan)
+    ? { ...toUnchanged(newest.plan, newest.revision), cells }
+    : toKept(newest.plan, [], reason);
 }
 
 const unreadable: Note = { text: 'a cell cannot be read' };

@@ -7,6 +7,8 @@ import type { UnreadableCell } from '../sheets/row.ts';
 import type { MarketDeclaration, MarketName } from './declarations.ts';
 import type { StoredPlan } from './layout.ts';
 import type { Mark, Revisions } from './revisions.ts';
+import type { Series } from './series.ts';
+import type { RowWarning } from './stated-plan.ts';
 
 /** How many stored plans are read at a time. Browsers have six connections to a server. */
 export const maxConcurrent = 6;
@@ -30,6 +32,8 @@ export interface StoredPlans {
   readDeclaration(market: MarketName): Promise<MarketDeclaration | undefined>;
   /** Lists the organization's plans of some states and years. Absent where that would take too long. */
   list?(selection: Selection): AsyncIterable<StoredPlan>;
+  /** Returns the IDs of all stored plans in these series. */
+  listSeries?(series: readonly Series[]): Promise<readonly string[]>;
   /** Announces which plans will be asked for, so that they can be read together. */
   expect?(selection: Selection): void;
   readonly revisions: Revisions;
@@ -60,6 +64,8 @@ export interface Decision {
   readonly notes: readonly Note[];
   /** What happens to the plan beyond what its own rows say. Unlike notes, these are not faults. */
   readonly remarks?: readonly string[];
+  /** What a catalog's row may do to the stored plan by mistake. The import sums these up at its end. */
+  readonly warnings?: readonly RowWarning[];
   /** Values that stay although the file has others, because it has not changed them since the export. */
   readonly newer?: readonly ChangeLine[];
   /** The changes that replace what was edited after the export. */

@@ -59,7 +59,13 @@ export type Finding =
   /** Something that is missing from the result, such as the rates of a plan. The import fails. */
   | { readonly kind: 'gap'; readonly text: string }
   /** Something that people should know. The import succeeds. It prints the `outliers` only on request. */
-  | { readonly kind: 'note'; readonly text: string; readonly outliers?: readonly string[] };
+  | {
+      readonly kind: 'note';
+      readonly text: string;
+      readonly outliers?: readonly string[];
+      /** Whether the result may not be what the file's author meant. */
+      readonly isWarning?: true;
+    };
 
 /** Says that the files are from CMS. It comes first, and its contents are complete before the first plan. */
 export interface Origin {

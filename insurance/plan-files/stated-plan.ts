@@ -22,8 +22,16 @@ export interface StatedPlan {
   readonly values?: (stored: Plan | undefined, removesMissing?: boolean) => StatedValues;
   /** Whether `values` edits the stored plan, as a catalog's row does, so that its result needs no merge. */
   readonly isEdit?: boolean;
+  /** Compares a catalog's row with the stored plan. `edited` is the result, unless the row is not applied. */
+  readonly listWarnings?: (stored: Plan, edited?: Plan) => readonly RowWarning[];
   /** Absent if the files have no rates. */
   readonly rates?: ChangeRates | undefined;
+}
+
+/** One case of a warning that an import gives once for all rows. */
+export interface RowWarning {
+  readonly kind: 'other plan' | 'kept terms' | 'no column';
+  readonly text: string;
 }
 
 export interface StatedValues {

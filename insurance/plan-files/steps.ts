@@ -8,6 +8,7 @@ import { countsTowardBenchmark, findKind } from '../../src/plan/kind.ts';
 import { listSoldCounties } from '../rules/document/stated-rates.ts';
 import { ActuarialValues } from './actuarial-values.ts';
 import { PriceNotes } from './catalog/price-notes.ts';
+import { UpdateWarnings } from './catalog/update-warnings.ts';
 import { CorrectedFiles } from './corrected-files.ts';
 import { decide, decideNew, toIdentical } from './decide.ts';
 import { type Decision, isWritten, maxConcurrent, type Rules, type StoredPlans } from './decision.ts';
@@ -81,6 +82,7 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
   const splitVariants = new SplitVariants();
   const actuarialValues = new ActuarialValues();
   const priceNotes = files.columns && new PriceNotes();
+  const updateWarnings = files.columns && new UpdateWarnings(files.columns, changeable);
   const unplaced: string[] = [];
   const totals = { facts: 0, listed: 0, plans: 0, withPremiums: 0, counties: new Set<string>() };
 
@@ -126,6 +128,7 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
     }
     actuarialValues.add(decision);
     priceNotes?.add(decision);
+    updateWarnings?.add(decision);
     totals.plans++;
     if (decision.plan?.premiums?.length) {
       totals.withPremiums++;
@@ -157,6 +160,7 @@ export async function* readSteps(files: PlanFiles, options: StepOptions): AsyncG
   }
   yield* actuarialValues.list();
   yield* priceNotes?.list() ?? [];
+  yield* updateWarnings?.list() ?? [];
   yield* checked.findings;
   if (declarations.lacksYears) {
     const markets = stored?.list?.({ state: declarations.zipCodeStates }) ?? options.markets ?? [];

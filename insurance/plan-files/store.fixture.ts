@@ -4,6 +4,7 @@ import { isWritten } from './decision.ts';
 import { isFromCms } from './imported-plan.ts';
 import { openFiles } from './layouts.ts';
 import { Revisions } from './revisions.ts';
+import { nameSeries } from './series.ts';
 import { readSteps } from './steps.ts';
 
 /** Carries out the steps of imports in memory. */
@@ -66,9 +67,21 @@ export class MemoryStore {
    */
   async import(
     texts,
-    { scope = 'listed', states, replaces = true, maxWrites = Infinity, changeSet, ...given } = {},
+    {
+      scope = 'listed',
+      states,
+      replaces = true,
+      maxWrites = Infinity,
+      changeSet,
+      choices,
+      onDecision,
+      ...given
+    } = {},
   ) {
-    const files = await openFiles(Object.entries(texts).map(([name, text]) => new File([text], name)));
+    const files = await openFiles(
+      Object.entries(texts).map(([name, text]) => new File([text], name)),
+      choices,
+    );
     const rules = { subject: 'me', overwrites: false, removesMissing: false, ...given };
     const options = { org: 'a', scope, states, isConfirmed: false, stored: this.open() };
     const result = { said: [], kinds: [] };
@@ -82,6 +95,7 @@ export class MemoryStore {
         this.markets[name] = { ...this.markets[name], ...declaration.body };
       }
       if (decision === undefined) continue;
+      onDecision?.(decision);
       result.kinds.push(decision.kind);
       result.said.push(...decision.notes.map(({ text }) => text));
       if (!isWritten(decision)) continue;
@@ -114,6 +128,10 @@ export class MemoryStore {
       isReadable: async () => true,
       findAny: async () => undefined,
       list: this.#list,
+      listSeries: async (series) =>
+        this.#list()
+          .filter((plan) => series.map(nameSeries).includes(nameSeries(plan)))
+          .map(({ objectId }) => objectId),
       readCurrent: async (objectId) => {
         const newest = this.#history.get(objectId)?.at(-1);
         return newest?.plan && newest;

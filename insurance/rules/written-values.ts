@@ -3,6 +3,8 @@
 export interface NumberNotation {
   /** What separates thousands in `1?250`; undefined if the file has both decimal signs. */
   readonly thousands: ',' | '.' | 'nothing' | undefined;
+  /** Whether the file's other amounts, such as `$2,500`, show that `$15,00` is a typo, and has no decimal comma. */
+  readonly refusesDecimalCommas?: boolean;
 }
 
 /** Whether a cell states that a value does not apply. */
@@ -41,10 +43,16 @@ export const isEither = (number: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.t
  * Whether the comma in an amount of dollars separates neither thousands nor cents: `2,0000`, `1500,000`, `0,500`. In a
  * file with decimal commas, that is an amount that was not rounded.
  */
-export const hasMisplacedComma = (
+export function hasMisplacedComma(
   amount: string,
-  { thousands }: NumberNotation = { thousands: ',' },
-): boolean => thousands === ',' && /^[^.,]+,\d{3}[^.,]*$/.test(amount) && !isEither(amount);
+  { thousands, refusesDecimalCommas }: NumberNotation = { thousands: ',' },
+): boolean {
+  if (refusesDecimalCommas && hasCommaBeforeCents(amount)) return true;
+  return thousands === ',' && /^[^.,]+,\d{3}[^.,]*$/.test(amount) && !isEither(amount);
+}
+
+/** Whether a text has a number such as `15,00`, which has either a decimal comma or a digit too few. */
+export const hasCommaBeforeCents = (text: string): boolean => /\d,\d\d?(?!\d)/.test(text);
 
 /** Writes a number so that `readNumber` reads it: not `1.250`, but `1.2500`. */
 export const writeNumber = (number: number): string => String(number).replace(/\.\d{3}$/, '$&0');

@@ -66,12 +66,22 @@ const months = [
   'december',
 ];
 
+const timeOfDay = /[ T]\d{1,2}:[\d:.]+(?: ?[AP]M|Z)?$/i;
+
+export const removeTime = (text: string): string => text.replace(timeOfDay, '');
+
+/** Whether a date is followed by a time other than midnight, which databases add to every plain date. */
+export function hasTime(text: string): boolean {
+  const [time] = timeOfDay.exec(text) ?? [];
+  return time !== undefined && !/^.(?:[0:.]+Z?|12[0:.]+ ?AM)$/i.test(time);
+}
+
 /**
  * Reads `2026-01-31`, `1/31/2026`, `31.1.2026`, `31-Jan-26` or `January 31, 2026`, perhaps followed by a time, as
  * yyyy-MM-dd. Returns undefined for a day that does not exist, and for `1/4/2026` if the notation does not decide.
  */
 export function readDay(text: string, { order }: Notation = american): string | undefined {
-  const day = text.replace(/[ T]\d{1,2}:[\d:.]+(?: ?[AP]M|Z)?$/i, '');
+  const day = removeTime(text);
   const [, year, month, date] = /^(\d{4})[-/](\d{1,2})[-/](\d{1,2})$/.exec(day) ?? [];
   if (year !== undefined) return toDay(year, month, date);
   const european = /^(\d{1,2})\.(\d{1,2})\.(\d{4}|\d\d)$/.exec(day);

@@ -19,6 +19,10 @@ export class NotationFinder {
   /** The first number like `412,3456`, which by itself may be a typo. */
   #unrounded: string | undefined;
   #hasUnroundedCommas = false;
+  /** The different numbers like `15,00`, and those like `$2,500`, which contradict them. */
+  readonly #withDecimalComma = new Set<string>();
+  readonly #withThousandsComma = new Set<string>();
+  #hasThousandsPoint = false;
 
   /**
    * Records the notation of an unambiguous text, such as `30,50` or `15/4/2026`.
@@ -40,7 +44,25 @@ export class NotationFinder {
       if (isRepeated) this.#decimals.add(last === ',' ? '.' : ',');
       else if (signs === ',' && hasMisplacedComma(number)) this.#addUnrounded(number, text, delimiter);
       else if (signs.length > 1 || !isEither(number)) this.#decimals.add(last);
+      this.#countSeparator(number, text, delimiter);
     }
+  }
+
+  #countSeparator(number: string, text: string, delimiter: string | undefined): void {
+    if (/^\d+,\d\d?$/.test(number)) this.#withDecimalComma.add(number);
+    else if (/^[1-9]\d{0,2}\.\d{3}(?:[.,]|$)/.test(number)) this.#hasThousandsPoint = true;
+    else if (isEither(number)) {
+      // A bare `412,345` may be a rate that was not rounded.
+      const isWholeDollars = text.includes('$') || (delimiter !== ';' && number.endsWith('00'));
+      if (isWholeDollars) this.#withThousandsComma.add(number);
+    }
+  }
+
+  /** Whether the decimal commas are typos, which must not decide how the file's other amounts are read. */
+  #areDecimalCommasTypos(): boolean {
+    if (this.#hasUnroundedCommas || (this.#hasThousandsPoint && !this.#decimals.has('.'))) return false;
+    const { size } = this.#withDecimalComma;
+    return size > 0 && size <= this.#withThousandsComma.size;
   }
 
   /** A typo such as `$2,0000` must not vouch for itself. */
@@ -59,6 +81,7 @@ export class NotationFinder {
     return {
       thousands: isMixed !== undefined ? undefined : decimal === ',' ? '.' : ',',
       order: otherOrder === undefined ? order : undefined,
+      ...(this.#areDecimalCommasTypos() && { thousands: ',', refusesDecimalCommas: true }),
     };
   }
 }

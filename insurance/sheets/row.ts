@@ -1,5 +1,6 @@
 /** Reads cells for every file format. A cell has a value, is blank, is a placeholder, or is reported as unreadable. */
 import { type Price, readPrice } from '../rules/care/cost-sharing.ts';
+import { isEither } from '../rules/written-values.ts';
 import { saysNothing } from './cells.ts';
 import { american, exact, type Notation } from './notation.ts';
 
@@ -8,7 +9,17 @@ import { american, exact, type Notation } from './notation.ts';
  * and without thousands separators, as its format shows it where that changes the meaning: `20%`, `00123`. A fault is a
  * cell without a usable value.
  */
-export type Cell = string | { readonly kind: 'number' | 'fault'; readonly text: string };
+export type Cell =
+  | string
+  | {
+      readonly kind: 'number' | 'fault';
+      readonly text: string;
+      /**
+       * Whether this fault is a text with a raised or struck-out part. `$500` with the footnote mark 1 has the text `$5001`,
+       * which can serve as a key or a text, but not as a number.
+       */
+      readonly isMarked?: true;
+    };
 
 /** Where a row is. `row` counts as a spreadsheet does, from 1; 0 is a stored plan, whose cells are not reported. */
 export interface Place {
@@ -30,7 +41,7 @@ export interface UnreadableCell extends Place {
   readonly plan?: string;
   /** Default: the value is not in a recognized format. */
   readonly problem?: string;
-  /** Whether another cell has the value, so that nothing is missing. */
+  /** Whether the cell does not hold up its plan, because another cell has the value, or the stored plan has none. */
   readonly isIgnored?: true;
   /** Whether the value is readable, and would be used if somebody confirmed it. */
   readonly isImplausible?: true;
@@ -94,7 +105,7 @@ export class Row {
 
   #notation(column: string): Notation {
     const found = this.#find(column);
-    return typeof found?.cell === 'object' ? exact : (found?.row.notation ?? american);
+    return findCellNotation(found?.cell ?? '', found?.row.notation ?? american);
   }
 
   /** Whether a cell is blank, or its column is missing. */
@@ -107,10 +118,11 @@ export class Row {
     const cell = this.#find(column)?.cell;
     const text = textOf(cell);
     if (text === '') return { kind: 'blank' };
-    const value = isFault(cell) ? undefined : parse(text, this.#notation(column));
-    if (value !== undefined) return { kind: 'value', value };
+    const notation = this.#notation(column);
+    const value = isFault(cell) ? undefined : parse(text, notation);
+    if (value !== undefined && !(isMarked(cell) && hasNumber(value))) return { kind: 'value', value };
     if (!isFault(cell) && saysNothing(text)) return { kind: 'placeholder' };
-    this.unreadable(column);
+    this.unreadable(column, explainCell(cell ?? '', parse, notation));
     return { kind: 'unreadable' };
   }
 
@@ -133,16 +145,21 @@ export class Row {
 
   /** Reads the two cells of a price. If one is unreadable, the price has only their text. */
   price(columns: { readonly copay: string; readonly coinsurance: string }): Price | undefined {
-    const price = readPrice(
-      this.text(columns.copay),
-      this.text(columns.coinsurance),
-      (cell) => this.unreadable(columns[cell]),
-      (cell) => this.#notation(columns[cell]),
+    const report = (part: keyof typeof columns) => {
+      const column = columns[part];
+      const cell = this.#find(column)?.cell ?? '';
+      this.unreadable(column, explainCell(cell, toPriceParse(part), this.#notation(column)));
+    };
+    const price = readPrice(this.text(columns.copay), this.text(columns.coinsurance), report, (cell) =>
+      this.#notation(columns[cell]),
     );
     // A fault may look like a price: -5 in a format that shows 5.00.
-    const hasFault =
-      isFault(this.#find(columns.copay)?.cell) || isFault(this.#find(columns.coinsurance)?.cell);
-    return hasFault && price?.text !== undefined ? { text: price.text } : price;
+    const faults = priceParts.filter((part) => {
+      const cell = this.#find(columns[part])?.cell;
+      return isFault(cell) || isMarked(cell);
+    });
+    for (const part of faults) report(part);
+    return faults.length > 0 && price?.text !== undefined ? { text: price.text } : price;
   }
 
   /** Reports a cell, unless it was reported before. */
@@ -201,7 +218,58 @@ export class Row {
   }
 }
 
-const isFault = (cell: Cell | undefined): boolean => typeof cell === 'object' && cell.kind === 'fault';
+/** Whether a cell is a text with a raised or struck-out part. */
+export const isMarked = (cell: Cell | undefined): boolean =>
+  typeof cell === 'object' && cell.isMarked === true;
+
+export const toMarked = (text: string): Cell => ({ kind: 'fault', text, isMarked: true });
+
+/** Whether a cell cannot even be read as a text. */
+export const isFault = (cell: Cell | undefined): boolean =>
+  typeof cell === 'object' && cell.kind === 'fault' && !cell.isMarked;
+
+/** A file's notation applies only to what somebody has typed as text. */
+export const findCellNotation = (cell: Cell, notation: Notation): Notation =>
+  typeof cell === 'string' || cell.isMarked ? notation : exact;
+
+/** Whether a value is a number, or contains one, as a price and a limit do. */
+const hasNumber = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null
+    ? Object.values(value).some(hasNumber)
+    : typeof value === 'number';
+
+const priceParts = ['copay', 'coinsurance'] as const;
+
+/** Returns a reader of the amount in one of a price's two cells. */
+const toPriceParse =
+  (part: (typeof priceParts)[number]): Parse<number> =>
+  (text, notation) => {
+    const [copay, coinsurance] = part === 'copay' ? [text, ''] : ['', text];
+    const price = readPrice(
+      copay,
+      coinsurance,
+      () => {},
+      () => notation,
+    );
+    return price?.copay ?? price?.coinsurance;
+  };
+
+/**
+ * Says why a cell is unreadable, if the cause is its formatting, or a comma or point in a number. Such a sign is blamed
+ * only if the cell is readable without it.
+ */
+export function explainCell(cell: Cell, parse: Parse<unknown>, notation: Notation): string | undefined {
+  if (isMarked(cell)) return 'has a raised or struck-out part, such as a footnote mark: delete that part';
+  if (typeof cell !== 'string') return undefined;
+  const text = textOf(cell);
+  const number = text.match(/\d+(?:[.,]\d+)*/g)?.find((each) => each.includes(',') || isEither(each));
+  if (number === undefined || parse(text, notation) !== undefined) return undefined;
+  const plain = number.replaceAll(isEither(number) ? /[.,]/g : ',', '');
+  if (!hasNumber(parse(text.replace(number, plain), notation))) return undefined;
+  return isEither(number)
+    ? `may be ${plain} or ${Number(number.replace(',', '.'))}: write it without a comma or point, or with two decimals`
+    : 'has a misplaced comma: write amounts as 1,250 or 1250.50';
+}
 
 const cellOf = ({ cells, columns }: TableRow, column: string): Cell => cells[columns.get(column) ?? -1] ?? '';
 

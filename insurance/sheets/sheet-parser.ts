@@ -12,6 +12,8 @@ export interface StoredCell {
   formula: string | undefined;
   /** The cells that an array formula fills. */
   range: string | undefined;
+  /** Whether its inline text has a raised or struck-out part beside a number. */
+  isMarked?: true;
 }
 
 export interface Range {
@@ -104,7 +106,7 @@ export class SheetParser implements XmlListener {
       const { t: type, ref } = attributes();
       cell.formula = '';
       if (type === 'array') cell.range = ref;
-    } else this.#inline.open(name);
+    } else this.#inline.open(name, attributes);
   }
 
   text(text: string): void {
@@ -121,7 +123,10 @@ export class SheetParser implements XmlListener {
     this.#element = '';
     if (cell === undefined) return;
     this.#inline.close(name);
-    if (name === 'is') cell.value = this.#inline.take();
+    if (name === 'is') {
+      if (this.#inline.isMarked) cell.isMarked = true;
+      cell.value = this.#inline.take();
+    }
     if (name !== 'c') return;
     this.#cell = undefined;
     this.#closeCell(cell);

@@ -1,4 +1,3 @@
-import { hasMisplacedComma, isEither } from '../rules/written-values.ts';
 import { readDay } from './cells.ts';
 import { nameTable, type UnreadableCell } from './row.ts';
 
@@ -17,11 +16,6 @@ function explain(value: string): string {
   if (value.startsWith('=')) return 'has no result: open the file in a spreadsheet and save it there';
   if (/^\d[\d.,]*E\+\d+$/i.test(value))
     return 'is a long number that a spreadsheet shortened: format the column as text, and enter it again';
-  const [number = ''] = /[\d.,]+/.exec(value) ?? [];
-  if (/^\$?[\d,]+(?: \D*)?$/.test(value) && hasMisplacedComma(number))
-    return 'has a misplaced comma: write amounts as 1,250 or 1250.50';
-  if (isEither(number))
-    return `may be ${number.replace(/[.,]/, '')} or ${Number(number.replace(',', '.'))}: write it without a comma or point, or with two decimals`;
   if (/^\d{1,2}[/-]\d{1,2}[/-]\d{2,4}$/.test(value))
     return `${readDay(value) === undefined ? 'is not a valid date' : 'could be month/day or day/month'}: write dates as 2026-01-31`;
   return 'is not in a recognized format';

@@ -7,6 +7,8 @@ export interface Workbook {
   /** Its visible sheets with cells. */
   readonly sheets: readonly { readonly name: string; readonly entry: ZipEntry }[];
   readonly strings: readonly string[];
+  /** The positions of the strings that have a raised or struck-out part beside a number. */
+  readonly markedStrings?: ReadonlySet<number>;
   /** The number format of each cell style. */
   readonly formats: readonly string[];
   /** Whether days are counted from 1904. */
@@ -67,12 +69,13 @@ export async function readParts(entries: readonly ZipEntry[], file: string): Pro
   }
 
   const strings: string[] = [];
-  await read(pathOf('sharedStrings'), collectStrings(strings), maxStringsMiB);
+  const markedStrings = new Set<number>();
+  await read(pathOf('sharedStrings'), collectStrings(strings, markedStrings), maxStringsMiB);
   const formats: string[] = [];
   await read(pathOf('styles'), collectFormats(formats));
   const date1904 = settings.some((each) => isTrue(each['date1904']));
   const isCalculated = !calculation.some((each) => isTrue(each['fullCalcOnLoad']));
-  return { sheets, strings, formats, date1904, isCalculated };
+  return { sheets, strings, markedStrings, formats, date1904, isCalculated };
 }
 
 /** Joins the runs of a rich text, skipping phonetic guides. */
@@ -80,25 +83,43 @@ export class RichText {
   #text = '';
   #isInRun = false;
   #isInGuide = false;
+  #isRaised = false;
+  #isStruck = false;
+  #hasMark = false;
+  #hasPlainDigit = false;
 
-  open(name: string): void {
+  /** Whether the text so far has a number, and a raised digit or struck-out part that joining could add to it. */
+  get isMarked(): boolean {
+    return this.#hasMark && this.#hasPlainDigit;
+  }
+
+  open(name: string, attributes?: () => Attributes): void {
+    // A lowered digit is no part of a number either.
+    if (name === 'vertAlign') this.#isRaised = attributes?.()['val'] !== 'baseline';
+    if (name === 'strike') this.#isStruck = isTrue(attributes?.()['val'] ?? 'true');
     if (name === 'rPh') this.#isInGuide = true;
     this.#isInRun = name === 't' && !this.#isInGuide;
   }
 
   close(name: string): void {
     if (name === 'rPh') this.#isInGuide = false;
+    if (name === 'r') this.#isRaised = this.#isStruck = false;
     this.#isInRun = false;
   }
 
   text(text: string): void {
-    if (this.#isInRun) this.#text += text;
+    if (!this.#isInRun) return;
+    this.#text += text;
+    if (this.#isStruck) this.#hasMark ||= text.trim() !== '';
+    else if (this.#isRaised) this.#hasMark ||= /\d/.test(text);
+    else this.#hasPlainDigit ||= /\d/.test(text);
   }
 
   /** Returns the text, and begins the next. */
   take(): string {
     const text = decodeCodes(this.#text);
     this.#text = '';
+    this.#hasMark = this.#hasPlainDigit = false;
     return text;
   }
 }
@@ -107,14 +128,16 @@ export class RichText {
 export const decodeCodes = (text: string): string =>
   text.replaceAll(/_x([\da-fA-F]{4})_/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
 
-function collectStrings(strings: string[]): XmlListener {
+function collectStrings(strings: string[], marked: Set<number>): XmlListener {
   const rich = new RichText();
   return {
-    open: (name) => rich.open(name),
+    open: (name, attributes) => rich.open(name, attributes),
     text: (text) => rich.text(text),
     close(name) {
       rich.close(name);
-      if (name === 'si') strings.push(rich.take());
+      if (name !== 'si') return;
+      if (rich.isMarked) marked.add(strings.length);
+      strings.push(rich.take());
     },
   };
 }

@@ -286,3 +286,12 @@ test.each<[string, Uint8Array | string, string]>([
   expect(error).toBeInstanceOf(ExplainedError);
   expect(error.message).toContain(remedy);
 });
+
+test('an inline number with a raised digit is marked, and the next cell is not', async () => {
+  const toCell = (alignment: string) =>
+    `<c t="inlineStr"><is><r><t>$500</t></r><r><rPr><vertAlign val="${alignment}"/></rPr><t>1</t></r></is></c>`;
+  const rows = await readSheet(
+    `<sheetData><row>${toCell('superscript')}${toCell('baseline')}</row></sheetData>`,
+  );
+  expect(rows).toEqual([[{ kind: 'fault', text: '$5001', isMarked: true }, '$5001']]);
+});

@@ -6,7 +6,7 @@
 import { toReason } from '../../src/lib/error-reason.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { groupBy } from '../../src/lib/group-by.ts';
-import { type Cell, nameTable } from './row.ts';
+import { type Cell, nameTable, toMarked } from './row.ts';
 import { type Range, SheetParser, type StoredCell, toRange } from './sheet-parser.ts';
 import { showNumber } from './shown-number.ts';
 import { readParts, type Workbook } from './workbook-parts.ts';
@@ -152,7 +152,11 @@ const lacksResult = ({ formula, value, type }: StoredCell, { isCalculated }: Wor
 function toCell(cell: StoredCell, workbook: Workbook): Cell {
   const { type, value = '' } = cell;
   if (lacksResult(cell, workbook)) return { kind: 'fault', text: `=${cell.formula}` };
-  if (type === 's') return workbook.strings[Number(value)] ?? '';
+  if (type === 's') {
+    const text = workbook.strings[Number(value)] ?? '';
+    return workbook.markedStrings?.has(Number(value)) ? toMarked(text) : text;
+  }
+  if (cell.isMarked) return toMarked(value);
   if (type === 'str' || type === 'inlineStr' || type === 'd') return value;
   if (type === 'b') return isTrue(value) ? 'TRUE' : 'FALSE';
   const number = Number(value);

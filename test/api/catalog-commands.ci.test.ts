@@ -52,3 +52,16 @@ test('an edited export changes one value', async () => {
   expect(await run('import', 'rows.csv', '--replace')).toMatchObject({ code: 0 });
   expect(await read()).toEqual({ ...before, planType: 'EPO' });
 });
+
+test('notes and warnings about the next version of a sheet leave the exit status alone', async () => {
+  await file('sheet.csv').write(sheet.replace('PCP Copay', 'PCP new'));
+  const renamed = await importSheet('--replace', '--accept-columns');
+  expect(renamed.code).toBe(0);
+  expect(renamed.errors).toMatch(/^Note: .*\n.*--column 'PCP new=benefit primary-care'/m);
+  expect(renamed.errors).toMatch(/^Warning: .*"benefit primary-care"/m);
+  await file('sheet.csv').write(sheet.replace('C1', 'C2'));
+  const lacking = await importSheet('--replace');
+  await call('DELETE', path.replace(':C1:', ':C2:'), { headers: { ...headers, 'if-match': '*' } });
+  expect(lacking.code).toBe(0);
+  expect(lacking.errors).toMatch(/^Warning: The sheet lacks 1 stored plan .*:C1:2027\./m);
+});

@@ -77,6 +77,7 @@ function toPriceColumn(findPrice: (plan: Plan) => Price | undefined): Omit<Colum
 export function toBenefitColumn(code: string): Column<Price> {
   return {
     ...toPriceColumn((plan) => findBenefit(plan, code)),
+    hasValue: (plan) => listBenefits(plan, code).length > 0,
     put(draft, stated, text) {
       const [stored, twin] = listBenefits(draft, code);
       if (twin !== undefined) return isAmbiguous;
@@ -103,6 +104,7 @@ export function toOutOfNetworkColumn(code: string): Column<Price> {
   };
   return {
     ...toPriceColumn(findPrice),
+    hasValue: (plan) => listBenefits(plan, code).some((benefit) => findTier(benefit, outOfNetwork)),
     put(draft, stated, text) {
       const [benefit, twin] = listBenefits(draft, code);
       if (twin !== undefined) return isAmbiguous;

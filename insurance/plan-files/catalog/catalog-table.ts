@@ -39,9 +39,7 @@ export class CatalogTable {
       const { types = customTypeNames, uses = 0 } = this.#fields.get(name) ?? {};
       this.#fields.set(name, { types: types.filter((type) => fitsType(value, type)), uses: uses + 1 });
     }
-    for (const header of listHeaders(plan))
-      if (findColumn(header)?.show(plan) !== undefined)
-        this.#uses.set(header, (this.#uses.get(header) ?? 0) + 1);
+    for (const header of listShownHeaders(plan)) this.#uses.set(header, (this.#uses.get(header) ?? 0) + 1);
   }
 
   /** Says which columns did not fit, and whether the table is too large for one import; undefined if all is well. */
@@ -106,6 +104,10 @@ export class CatalogTable {
 }
 
 const withKeys = (headers: readonly string[]): string[] => ['objectId', ...headers, 'revision'];
+
+/** Returns the headers under which an export shows a value of a plan, apart from custom fields. */
+export const listShownHeaders = (plan: Plan): string[] =>
+  [...listHeaders(plan)].filter((header) => findColumn(header)?.show(plan) !== undefined);
 
 /** Returns the headers under which a plan may have a value, apart from custom fields. */
 function listHeaders({

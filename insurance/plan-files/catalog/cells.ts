@@ -1,19 +1,27 @@
 /** Reads, splits, and combines single cells. */
 import { saysNothing } from '../../sheets/cells.ts';
-import { exact, type Notation } from '../../sheets/notation.ts';
+import type { Notation } from '../../sheets/notation.ts';
 import { isNull } from '../../sheets/nulls.ts';
-import { type Cell, type Parse, type Reading, Row, textOf } from '../../sheets/row.ts';
+import {
+  type Cell,
+  findCellNotation,
+  isFault,
+  isMarked,
+  type Parse,
+  type Reading,
+  Row,
+  textOf,
+  toMarked,
+} from '../../sheets/row.ts';
 import type { Column } from './column.ts';
 import { readCatalogPrice, writeCatalogPrice } from './prices.ts';
 
+export { findCellNotation, isFault };
+
 export const toFault = (text: string): Cell => ({ kind: 'fault', text });
-export const isFault = (cell: Cell): boolean => typeof cell === 'object' && cell.kind === 'fault';
 
 /** Returns a cell that Planbase has worded, to which the file's notation does not apply. */
 const toExactCell = (text: string): Cell => ({ kind: 'number', text });
-
-export const findCellNotation = (cell: Cell, notation: Notation): Notation =>
-  typeof cell === 'string' ? notation : exact;
 
 export const isEmpty = (cell: Cell): boolean => isNull(cell) || (!isFault(cell) && saysNothing(textOf(cell)));
 
@@ -63,6 +71,11 @@ function removeLabel(half: string, name: string): string {
  */
 export function takeHalf(cell: Cell, half: 0 | 1, name: string): Cell {
   if (isFault(cell)) return cell;
+  if (isMarked(cell)) {
+    // The mark could be in either half.
+    const taken = takeHalf(textOf(cell), half, name);
+    return typeof taken === 'string' && /\d/.test(taken) ? toMarked(taken) : taken;
+  }
   if (typeof cell !== 'string') return half === 0 ? cell : '';
   const halves = splitPair(cell);
   const [first = '', second = ''] = halves;

@@ -12,6 +12,8 @@ export interface Column<Value = unknown> {
   readonly correctsSpelling?: boolean;
   /** Returns the cell that an export writes. */
   show(plan: Plan): string | number | undefined;
+  /** Whether the plan has a value here. Needed only where `show` may leave one out. */
+  hasValue?(plan: Plan): boolean;
   /** Returns a value in words, for the review. Default: as it is. */
   describe?(value: Value): string;
   /** Sets the value of a cell with this text, or returns why that is not possible. */

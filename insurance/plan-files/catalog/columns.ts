@@ -82,6 +82,7 @@ const planCopay: Column = {
   ...toProperty('copay', asAmount, ofCosts),
   // If an export showed a derived copay, its second import would freeze an outdated one.
   show: (plan) => (hasDerivedCopay(plan) ? undefined : ofCosts(plan).copay),
+  hasValue: () => true,
 };
 
 /** The columns with fixed names, in the order of an export. */
@@ -118,6 +119,7 @@ function toEntry(
       const cell = value === undefined ? undefined : writeCustom(value, type);
       return typeof cell === 'string' && cell.length > maxCellLength ? undefined : cell;
     },
+    hasValue: (plan) => findEntry(plan, dictionary, name) !== undefined,
     put: (draft, value) => setProperty(draft, dictionary, { ...draft[dictionary], [name]: value }),
     remove(draft) {
       const { [name]: _, ...others } = draft[dictionary] ?? {};
@@ -165,6 +167,7 @@ function toServiceColumn(name: string, amount: 'copay' | 'deductible'): Column {
   return {
     ...asAmount,
     show: (plan) => findCosts(plan)?.[amount],
+    hasValue: (plan) => plan.linkedPlanServices.some(({ linkedService }) => linkedService.name === name),
     put(draft, value) {
       const costs = findCosts(draft);
       if (costs === undefined) return 'needs a stored plan with exactly one linked service of this name';

@@ -1,7 +1,7 @@
 /** Compares a cell with the one that an export of the plan would have: first its text, and then its meaning. */
 import type { Plan } from '../../../src/plan/types.ts';
 import { exact, type Notation } from '../../sheets/notation.ts';
-import { type Cell, textOf } from '../../sheets/row.ts';
+import { type Cell, explainCell, textOf } from '../../sheets/row.ts';
 import { toText } from '../table/plan-rows.ts';
 import { readCell, toComparable } from './cells.ts';
 import type { Column } from './column.ts';
@@ -28,7 +28,10 @@ export function compareCell(cell: Cell, column: Column, plan: Plan, notation: No
   if (kind === 'unreadable') {
     // A spreadsheet's error, such as `#REF!`, has its own explanation.
     const isText = readCell(cell, String, notation).kind === 'value';
-    return { kind, problem: isText ? column.problem : undefined };
+    return {
+      kind,
+      problem: isText ? (column.problem ?? explainCell(cell, column.read, notation)) : undefined,
+    };
   }
   if (kind !== 'value') return shown === '' || column.hasNothingToRemove?.(plan) ? same : { kind: 'blank' };
   if (/^0\d+$/.test(shown) && shown.replace(/^0+(?=\d)/, '') === text)

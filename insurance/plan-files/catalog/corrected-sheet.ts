@@ -1,16 +1,19 @@
 /** Shows a company's sheet under Planbase's own headers, by the corrections for it. */
+
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { type Correction, toPlain } from '../../people-files/census/corrections.ts';
 import { american, type Notation } from '../../sheets/notation.ts';
 import { type Cell, type Reading, textOf, type UnreadableCell } from '../../sheets/row.ts';
 import { readId } from '../table/table-plan.ts';
+import { dropRepeatedAmounts, findTypeInName, isUncoveredHalf } from './cell-parts.ts';
 import { combineCells, isEmpty, isFault, readCell, takeHalf, toFault } from './cells.ts';
 import type { Column } from './column.ts';
 import { findColumn } from './columns.ts';
+import { isLikeExport } from './detect.ts';
 import { parseMeaning, type Target } from './meanings.ts';
 import { findScale, qualifyPrice } from './qualified-prices.ts';
 import { defaultHeader } from './review-types.ts';
-import { type CatalogSheet, inferNotation, type SheetColumn, type SheetRow } from './sheet.ts';
+import { type CatalogSheet, inferNotation, listTitles, type SheetColumn, type SheetRow } from './sheet.ts';
 
 /** A column of the sheet, as far as it fills one value of a plan. */
 export interface Source {
@@ -32,6 +35,8 @@ export class CorrectedSheet {
   /** An empty text says that somebody has chosen to have no default. */
   readonly defaults: ReadonlyMap<string, string>;
   readonly notation: Notation;
+  /** False for a sheet with `objectId`, or with only Planbase's own headers. */
+  readonly isCompanySheet: boolean;
   readonly #sourcesByName: ReadonlyMap<string, readonly Source[]>;
 
   /** A column is not used unless a correction gives it a valid meaning. */
@@ -65,6 +70,7 @@ export class CorrectedSheet {
       toSource(column, target, values.get(toPlain(column.header)) ?? [], this.notation),
     );
     this.#sourcesByName = groupBy(this.sources, ({ target }) => target.name);
+    this.isCompanySheet = !isLikeExport(listTitles(sheet)) && !this.#sourcesByName.has('objectId');
   }
 
   listSources(name: string): readonly Source[] {
@@ -79,7 +85,10 @@ export class CorrectedSheet {
   cell({ cells }: SheetRow, name: string): Cell {
     const parts = this.listSources(name).map(({ column, convert }) => convert(cells[column.at] ?? ''));
     if (name === 'plan') return joinKey(parts);
-    return parts.length > 1 ? combineCells(parts, this.columns.get(name), this.notation) : (parts[0] ?? '');
+    if (parts.length < 2) return parts[0] ?? '';
+    const column = this.columns.get(name);
+    const distinct = column?.kind === 'price' ? dropRepeatedAmounts(parts, this.notation) : parts;
+    return combineCells(distinct, column, this.notation);
   }
 
   /** Reads a value of a row, without its default. */
@@ -118,7 +127,8 @@ function listTargets({ columns }: CatalogSheet, corrections: readonly Correction
   });
 }
 
-function toSource(
+/** @param corrections those of the column's values */
+export function toSource(
   column: SheetColumn,
   target: Target,
   corrections: readonly Correction[],
@@ -129,9 +139,11 @@ function toSource(
     replacements.size === 0 ? undefined : replacements.get(toPlain(textOf(cell)));
   const take = (cell: Cell): Cell => {
     const replaced = findReplacement(cell);
+    if (target.isFromName) return findTypeInName(textOf(replaced ?? cell)) ?? '';
     if (target.half === undefined) return replaced ?? cell;
     const half = takeHalf(replaced ?? cell, target.half, target.name);
-    return replaced === undefined && half !== '' ? (findReplacement(half) ?? half) : half;
+    const taken = replaced === undefined && half !== '' ? (findReplacement(half) ?? half) : half;
+    return isUncoveredHalf(taken, target) ? '' : taken;
   };
   const scale =
     target.share &&

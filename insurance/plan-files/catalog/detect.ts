@@ -50,6 +50,10 @@ export const areOwnHeaders = (titles: readonly string[]): boolean =>
   new Set(titles).size === titles.length &&
   titles.every(isOwnHeader);
 
+/** Whether Planbase's own headers mean what they do in an export, to which someone may have added columns. */
+export const isLikeExport = (titles: readonly string[]): boolean =>
+  areOwnHeaders(titles) || titles.includes('objectId');
+
 /** Finds the row, counted from 1, that has Planbase's own headers or saved ones. */
 export function findKnownHeaderRow(table: Table, { saved = [] }: ColumnChoices = {}): number | undefined {
   const at = table.beginning

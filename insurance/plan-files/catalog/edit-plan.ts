@@ -52,11 +52,18 @@ export function editPlan(given: CatalogRow, stored: Plan, removesMissing: boolea
     draft,
     edits.filter((edit) => !kept.includes(edit)),
   );
+  // A company's sheet has the same unreadable cell every month. If it has no stored value, none can become outdated.
+  const harmless = edits
+    .filter(({ name, column }) => sheet.isCompanySheet && faults.has(name) && !hasValue(column, stored))
+    .map(({ name }) => name);
   draft.planCostShares.copay ??= findHighestCopay(draft);
   if (draft.planYear !== stored.planYear) checkYear(draft, faults);
   checkCustomFields(draft, faults);
-  return { ...toValues(given, draft, faults), missing };
+  return { ...toValues(given, draft, faults, harmless), missing };
 }
+
+const hasValue = (column: Column, plan: Plan): boolean =>
+  column.hasValue?.(plan) ?? column.show(plan) !== undefined;
 
 export function createPlan(given: CatalogRow, org: string): StatedValues {
   const { sheet, row, key } = given;
@@ -167,10 +174,17 @@ function checkCustomFields({ custom = {} }: Plan, faults: Faults): boolean {
   return false;
 }
 
-function toValues({ sheet, row, key }: CatalogRow, plan: Plan | undefined, faults: Faults): StatedValues {
+/** @param harmless the columns whose faults do not hold up the plan */
+function toValues(
+  { sheet, row, key }: CatalogRow,
+  plan: Plan | undefined,
+  faults: Faults,
+  harmless: readonly string[] = [],
+): StatedValues {
   const cells = [...faults].map(([name, problem]) => ({
     ...sheet.toUnreadable(row, name, problem),
     plan: key.id,
+    ...(harmless.includes(name) && { isIgnored: true as const }),
   }));
   return { plan, replaced: undefined, cells, findPlace: () => row.place };
 }

@@ -1,5 +1,5 @@
 /** What a correction can say about a column: `plan, planName`, `deductible / familyDeductible`, or `ignore`. */
-import { ignore } from '../../people-files/census/corrections.ts';
+import { type Correction, ignore } from '../../people-files/census/corrections.ts';
 import { findColumn, isOwnHeader } from './columns.ts';
 
 /** How to read the numbers of a price column. */
@@ -15,10 +15,15 @@ export interface Target {
   readonly half?: 0 | 1 | undefined;
   readonly share?: (typeof shares)[number] | undefined;
   readonly term?: (typeof terms)[number] | undefined;
+  /** Whether the cell is a plan's name, from which only its type is taken. */
+  readonly isFromName?: true;
 }
+
+export const typeFromName: Target = { name: 'planType', isFromName: true };
 
 function parseTarget(text: string, half?: Target['half']): Target | undefined {
   if (isOwnHeader(text)) return { name: text, half };
+  if (text === writeTarget(typeFromName)) return { ...typeFromName, half };
   const [name = '', ...qualifiers] = text.split(/ (?=\()/);
   const share = shares.find((each) => qualifiers.includes(`(${each})`));
   const term = terms.find((each) => qualifiers.includes(`(${each})`));
@@ -40,8 +45,8 @@ export function parseMeaning(meaning: string): readonly Target[] | undefined {
   return isOwnHeader(meaning) ? [{ name: meaning }] : undefined;
 }
 
-const writeTarget = ({ name, share, term }: Target): string =>
-  [name, share && `(${share})`, term && `(${term})`].filter(Boolean).join(' ');
+const writeTarget = ({ name, share, term, isFromName }: Target): string =>
+  [name, share && `(${share})`, term && `(${term})`, isFromName && '(from name)'].filter(Boolean).join(' ');
 
 /** The opposite of `parseMeaning`. */
 export function writeMeaning(targets: readonly Target[]): string {
@@ -49,3 +54,7 @@ export function writeMeaning(targets: readonly Target[]): string {
   const lists = halves.map((side) => targets.filter(({ half }) => half === side));
   return lists.map((list) => list.map(writeTarget).join(', ') || ignore).join(' / ');
 }
+
+/** Whether a correction makes its column a part of the key. */
+export const isKey = ({ value, meaning }: Correction): boolean =>
+  value === undefined && (parseMeaning(meaning) ?? []).some(({ name }) => name === 'plan');

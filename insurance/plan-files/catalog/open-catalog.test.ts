@@ -128,3 +128,28 @@ test("a company's sheet may be in Windows-1252, but an export may not", async ()
   expect(said).toEqual([expect.stringContaining('is read as Windows-1252')]);
   await expect(convert('objectId,planName\nA,Piñon\n')).rejects.toThrow('CSV UTF-8');
 });
+
+test('a narrow sheet is read if its key is named, but not beside a sheet of plans', async () => {
+  const choices = { given: [{ header: 'Plan ID', meaning: 'plan' }] };
+  const listSheets = async (texts) =>
+    (await convertCatalog(await toWorkbook(texts), choices)).reviews.map(({ file }) => file);
+  const Rates = 'Plan ID,Premium\nA1,410';
+  expect(await listSheets({ Rates })).toEqual(['plans.xlsx, sheet Rates']);
+  expect(await listSheets({ Rates, Plans: 'Plan ID,Plan Type\nA1,PPO' })).toEqual([
+    'plans.xlsx, sheet Plans',
+  ]);
+});
+
+test.each([
+  [96, '$5', []],
+  [97, '$5', [expect.stringContaining(':emergency-room" has 129 characters')]],
+  [105, '', []],
+  [106, '', [expect.stringContaining(':costs" has 129 characters')]],
+])(
+  'the review checks the length of the IDs for a key of %d characters and the price "%s"',
+  async (length, price, expected) => {
+    const csv = `ID,Ded,ER\n${'k'.repeat(length)},5,${price}\n`;
+    const { reviews } = await convertCatalog(csv, { given: [year], findOrg: async () => 'example.com' });
+    expect(reviews[0].warnings.filter((text) => text.includes('too long'))).toEqual(expected);
+  },
+);

@@ -7,7 +7,7 @@ import { nameTable } from '../../sheets/row.ts';
 import { listWarnings, type Table } from '../../sheets/table.ts';
 import type { Item, ReadOptions } from '../layout.ts';
 import { findKnownHeaderRow } from './detect.ts';
-import { findHeaderRow } from './proposals/header-row.ts';
+import { findHeaderRow, findKeyRow } from './proposals/header-row.ts';
 import { explainUnfit } from './proposals/unfit.ts';
 import { reviewSheet } from './review-sheet.ts';
 import type { CatalogReview, ColumnChoices } from './review-types.ts';
@@ -32,8 +32,13 @@ export async function openCatalog(
 ): Promise<Catalog | undefined> {
   const size = { rows: 0, cells: 0 };
   const all: SettledSheet[] = [];
-  for (const table of tables) {
-    const headerRow = findKnownHeaderRow(table, choices) ?? (choices && findHeaderRow(table));
+  const found = tables.map(
+    (table) => findKnownHeaderRow(table, choices) ?? (choices && findHeaderRow(table)),
+  );
+  // Beside a sheet of plans, a narrow one with the same key is a lookup table, such as a list of contacts.
+  const headerRows = found.some(Boolean) ? found : tables.map((table) => findKeyRow(table, choices));
+  for (const [at, table] of tables.entries()) {
+    const headerRow = headerRows[at];
     if (headerRow !== undefined)
       all.push(settleColumns(await readSheet(table, headerRow, size), choices ?? {}));
   }
@@ -45,7 +50,7 @@ export async function openCatalog(
   }
   const sheets = used.map(({ corrected }) => corrected);
   const skipped = tables.filter((table) => !sheets.some(({ sheet }) => sheet.table === table));
-  const columns = used.map((sheet) => reviewSheet(sheet, choices?.isAccepted === true));
+  const columns = await Promise.all(used.map((sheet) => reviewSheet(sheet, choices)));
   return {
     columns,
     async *read({ org }) {

@@ -1,4 +1,4 @@
-/** A whole price in one cell. It extends the grammar of `cost-sharing.ts` by what only catalogs may say. */
+/** A whole price in one cell. It extends the grammar of `cost-sharing.ts` by what catalogs and the editor accept. */
 import { notCovered, type Price, readPrice } from '../../rules/care/cost-sharing.ts';
 import { readNumber, writeNumber } from '../../sheets/cells.ts';
 import type { Notation } from '../../sheets/notation.ts';
@@ -25,6 +25,13 @@ const spellings: readonly (readonly [written: RegExp, usual: string])[] = [
   [/^\$?(\d[\d.,]*?(?: co-?pay)?),? then (?=[\d.,]+ ?%)/, '$$$1 and '],
 ];
 
+/** Rewords a price such as `Covered in full` or `Ded/20%` for the grammar of `cost-sharing.ts`. */
+export function toUsualWords(text: string): string {
+  let words = text.toLowerCase().replaceAll(/\s+/g, ' ');
+  for (const [written, usual] of spellings) words = words.replace(written, usual);
+  return words;
+}
+
 export const isPriced = ({ copay, coinsurance }: Price): boolean =>
   copay !== undefined || coinsurance !== undefined;
 
@@ -42,8 +49,7 @@ export function readBareNumber(
 /** Reads a price, `Covered`, or `Not covered`. It has `deductibleApplies` only if the text says so. */
 export const readCatalogPrice: Parse<Price> = (text, notation) => {
   if (text.length > maxPriceLength) return undefined;
-  let words = text.toLowerCase().replaceAll(/\s+/g, ' ');
-  for (const [written, usual] of spellings) words = words.replace(written, usual);
+  const words = toUsualWords(text);
   // A bare "No" is not among these, because under "Copay" it could mean that the service is free.
   if (words === 'covered' || words === 'not covered') return { covered: words === 'covered' };
   // One cell has both kinds of price, so 0.25 could be 25% or 25 cents.

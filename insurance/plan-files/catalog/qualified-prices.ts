@@ -1,7 +1,7 @@
 /** Applies what somebody has said about a whole column of prices, such as `(plan pays)`. */
 import type { Price } from '../../rules/care/cost-sharing.ts';
 import { exact, type Notation } from '../../sheets/notation.ts';
-import { type Cell, textOf } from '../../sheets/row.ts';
+import { type Cell, isMarked, textOf } from '../../sheets/row.ts';
 import { findCellNotation, isEmpty, isFault, toFault, toPriceCell } from './cells.ts';
 import type { Target } from './meanings.ts';
 import { isPriced, readBareNumber, readCatalogPrice, writeCatalogPrice, writePercent } from './prices.ts';
@@ -19,7 +19,8 @@ export function findScale(cells: readonly Cell[], notation: Notation): Scale {
 
 /** Returns a cell that says the whole price by itself. */
 export function qualifyPrice(cell: Cell, { share, term }: Target, scale: Scale, notation: Notation): Cell {
-  if ((share === undefined && term === undefined) || isFault(cell) || isEmpty(cell)) return cell;
+  if ((share === undefined && term === undefined) || isFault(cell) || isMarked(cell) || isEmpty(cell))
+    return cell;
   const text = textOf(cell);
   const stated = readStated(text, share, scale, findCellNotation(cell, notation));
   const price = stated && share === 'plan pays' ? toMemberShare(stated, text) : stated;

@@ -1,4 +1,5 @@
 /** Describes how a sheet would be read, and what a person must still decide. */
+
 import { count } from '../../../src/lib/count.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { ignore } from '../../people-files/census/corrections.ts';
@@ -8,28 +9,30 @@ import { readCell } from './cells.ts';
 import { findColumn, parseCustomHeader } from './columns.ts';
 import type { CorrectedSheet, Source } from './corrected-sheet.ts';
 import { identifyRow } from './identify-row.ts';
+import { warnOfLongIds } from './long-ids.ts';
 import { parseMeaning } from './meanings.ts';
 import { findAnswered } from './proposals/answers.ts';
 import { listNames } from './proposals/phrasing.ts';
 import { listQuestions } from './proposals/questions.ts';
-import type { CatalogReview, Question } from './review-types.ts';
-import { listTitles, type SettledSheet } from './settle-columns.ts';
-import type { SheetColumn } from './sheet.ts';
+import type { CatalogReview, ColumnChoices, Question } from './review-types.ts';
+import type { SettledSheet } from './settle-columns.ts';
+import { listTitles, type SheetColumn } from './sheet.ts';
 
 const maxPlainSamples = 3;
 const maxMarkedSamples = 10;
 
-export function reviewSheet(settled: SettledSheet, isAccepted: boolean): CatalogReview {
+export async function reviewSheet(
+  settled: SettledSheet,
+  choices: ColumnChoices = {},
+): Promise<CatalogReview> {
   const { corrected, meanings, origins, usesSaved } = settled;
   const { sheet, corrections, defaults } = corrected;
-  const chosen = new Set(
-    [...origins].flatMap(([header, origin]) =>
-      origin === 'correction' || origin === 'header' ? header : [],
-    ),
-  );
+  const isAccepted =
+    choices.isAccepted ||
+    [...origins.values()].every((origin) => origin === 'correction' || origin === 'header');
   const isExport = [...origins.values()].every((origin) => origin === 'header');
   const mistakes = [...checkMeanings(settled), ...checkDefaults(corrected)];
-  const questions = mistakes.length > 0 ? mistakes : ask(corrected, chosen, isExport);
+  const questions = mistakes.length > 0 ? mistakes : ask(settled, isExport);
   const sources = groupBy(corrected.sources, ({ column }) => column);
   const samples = sheet.columns.map((column) => takeSamples(corrected, column, sources.get(column) ?? []));
   return {
@@ -52,18 +55,23 @@ export function reviewSheet(settled: SettledSheet, isAccepted: boolean): Catalog
     questions,
     warnings: isExport
       ? []
-      : [...settled.warnings, ...listWarnings(corrected), ...warnOfUnreadable(corrected, samples)],
+      : [
+          ...settled.warnings,
+          ...(await warnOfLongIds(corrected, choices)),
+          ...listWarnings(corrected),
+          ...warnOfUnreadable(corrected, samples),
+        ],
     hasOwnHeaders: isExport && corrections.length === meanings.size,
-    isConfirmed:
-      (isAccepted || chosen.size === origins.size) && questions.every(({ isOptional }) => isOptional),
+    isConfirmed: isAccepted && questions.every(({ isOptional }) => isOptional),
   };
 }
 
 /** Planbase's own headers leave no doubt about their cells, but a key still needs its year. */
-function ask(corrected: CorrectedSheet, chosen: ReadonlySet<string>, isExport: boolean): Question[] {
-  if (!isExport) return listQuestions(corrected, chosen);
+function ask(settled: SettledSheet, isExport: boolean): Question[] {
+  const { corrected } = settled;
+  if (!isExport) return listQuestions(settled);
   if (corrected.listSources('objectId').length > 0 || corrected.columns.has('planYear')) return [];
-  return listQuestions(corrected, chosen).filter(({ defaultFor }) => defaultFor === 'planYear');
+  return listQuestions(settled).filter(({ defaultFor }) => defaultFor === 'planYear');
 }
 
 function* checkMeanings({ meanings, corrected }: SettledSheet): Generator<Question> {
@@ -120,7 +128,10 @@ function* warnOfUnreadable(corrected: CorrectedSheet, samples: readonly Samples[
   const headers = samples.filter(({ unreadableCells }) => unreadableCells > 0).map(({ header }) => header);
   if (headers.length === 0) return;
   const total = samples.reduce((sum, { unreadableCells }) => sum + unreadableCells, 0);
-  yield `${count(total, 'cell is', 'cells are')} unreadable, in ${listNames(headers)}. A new plan is created without such a value, or refused if it needs it. A stored plan with such a cell stays as it is.`;
+  const ofStored = corrected.isCompanySheet
+    ? 'A stored plan that has a value for such a cell stays as it is.'
+    : 'A stored plan with such a cell stays as it is.';
+  yield `${count(total, 'cell is', 'cells are')} unreadable, in ${listNames(headers)}. A new plan is created without such a value, or refused if it needs it. ${ofStored}`;
   if (corrected.listPrices().some(({ column }) => headers.includes(column.header)))
     yield 'Write one price in a cell, without other conditions, such as "$30 copay, no deductible", "20% after deductible", or "Not covered". To keep your wording, copy it to a column of your own.';
 }

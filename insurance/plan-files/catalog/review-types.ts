@@ -11,6 +11,8 @@ export interface ColumnChoices {
   readonly isAccepted?: boolean;
   /** Whether the files have one row for each plan, although they resemble another layout. */
   readonly isCatalog?: boolean;
+  /** Returns the plans' organization, if it is known. Called only if its name could make an ID too long. */
+  readonly findOrg?: () => Promise<string | undefined>;
 }
 
 export interface Answer {
@@ -29,7 +31,15 @@ export interface Question {
   readonly defaultFor?: string;
   /** Whether the import can go on without an answer. It then reports the rows that it refuses. */
   readonly isOptional?: boolean;
+  /** Whether the web app waits for the answer to an optional question. The command cannot, because scripts run it. */
+  readonly isAwaited?: boolean;
 }
+
+/** Marks a question that the command prints as a note, and that the web app waits for. */
+export const awaited = { isOptional: true, isAwaited: true } as const;
+
+/** Whether the web app waits for the answer. */
+export const needsAnswer = ({ isOptional, isAwaited = false }: Question): boolean => !isOptional || isAwaited;
 
 /** How one sheet is read. Its `corrections` have every column's meaning and the defaults, ready to be saved. */
 export interface CatalogReview extends Review {

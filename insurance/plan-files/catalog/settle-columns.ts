@@ -1,4 +1,5 @@
 /** Gives each column of a sheet its meaning: what was said, saved, or written in its header, or else a proposal. */
+
 import {
   type Correction,
   findSaved,
@@ -10,11 +11,13 @@ import {
 import type { ReviewedColumn } from '../../people-files/census/review.ts';
 import { isOwnHeader } from './columns.ts';
 import { CorrectedSheet } from './corrected-sheet.ts';
-import { areOwnHeaders } from './detect.ts';
-import { parseMeaning } from './meanings.ts';
+import { isLikeExport } from './detect.ts';
+import { isKey } from './meanings.ts';
+import { listNames } from './proposals/phrasing.ts';
 import { proposeMeanings } from './proposals/propose.ts';
 import { type ColumnChoices, defaultHeader } from './review-types.ts';
-import type { CatalogSheet } from './sheet.ts';
+import { followColumns, type GoneColumn } from './saved-columns.ts';
+import { type CatalogSheet, listTitles } from './sheet.ts';
 
 /** `layout` is a meaning that was saved for similar headers, and `values` a new proposal. */
 type Origin = ReviewedColumn['source'];
@@ -25,21 +28,28 @@ export interface SettledSheet {
   readonly meanings: ReadonlyMap<string, string>;
   readonly origins: ReadonlyMap<string, Origin>;
   readonly usesSaved: boolean;
+  readonly gone: readonly GoneColumn[];
+  /** The headers for which nothing was saved. */
+  readonly added: ReadonlySet<string>;
+  /** Whether a column of the saved key is gone, no other takes its place, and nobody has named the key anew. */
+  readonly hasLostKey: boolean;
   readonly warnings: readonly string[];
 }
 
-export const listTitles = ({ columns }: CatalogSheet): string[] => columns.map(({ title }) => title);
-
 export function settleColumns(sheet: CatalogSheet, { given = [], saved = [] }: ColumnChoices): SettledSheet {
   const titles = listTitles(sheet);
-  const isExport = areOwnHeaders(titles) || titles.includes('objectId');
-  const exact = findSaved(saved, titles)?.corrections;
-  const similar = exact || isExport ? undefined : findSimilar(saved, titles)?.corrections;
+  const isExport = isLikeExport(titles);
+  const exact = findSaved(saved, titles);
+  const similar = exact || isExport ? undefined : findSimilar(saved, titles);
+  const { corrections: earlier, gone } = followColumns(
+    exact ?? similar ?? { headers: [], corrections: [] },
+    sheet,
+  );
   const own = sheet.columns.filter(({ title }) => isExport && isOwnHeader(title));
   const headers = new Map(sheet.columns.map(({ header }) => [toPlain(header), header]));
   const meanings = new Map<string, string>();
   const origins = new Map<string, Origin>();
-  const settle = (origin: Origin, corrections: readonly Correction[] = []) => {
+  const settle = (origin: Origin, corrections: readonly Correction[]) => {
     for (const { header: written, value, meaning } of corrections) {
       const header = headers.get(toPlain(written));
       if (header === undefined || value !== undefined || meanings.has(header)) continue;
@@ -47,50 +57,80 @@ export function settleColumns(sheet: CatalogSheet, { given = [], saved = [] }: C
       origins.set(header, origin);
     }
   };
-  settle('correction', mergeCorrections(exact ?? [], given));
+  settle('correction', mergeCorrections(exact ? earlier : [], given));
   settle(
     'header',
     own.map(({ header, title }) => ({ header, meaning: title })),
   );
-  settle('layout', similar);
+  settle('layout', earlier);
   const proposed = meanings.size < headers.size ? proposeMeanings(sheet, new Map(meanings)) : undefined;
   settle(
     'values',
     sheet.columns.map(({ header }) => ({ header, meaning: proposed?.meanings.get(header) ?? ignore })),
   );
 
-  const earlier = exact ?? similar ?? [];
   const ofColumns = sheet.columns.map(({ header }) => ({ header, meaning: meanings.get(header) ?? ignore }));
   const ofValues = mergeCorrections(earlier, given).filter(
     ({ header, value }) => value !== undefined && (header === defaultHeader || headers.has(toPlain(header))),
   );
   const keys = orderKeys(ofColumns.filter(isKey), earlier.filter(isKey));
   const corrections = [...keys, ...ofColumns.filter((each) => !keys.includes(each)), ...ofValues];
+  const savedHeaders = new Set(earlier.map(({ header }) => header));
+  const givenHeaders = new Set(given.filter(isKey).map(({ header }) => toPlain(header)));
+  const isKeyGiven = keys.length > 0 && keys.every(({ header }) => givenHeaders.has(toPlain(header)));
+  const isKeyShorter = keys.length < earlier.filter(isKey).length;
   return {
     corrected: new CorrectedSheet(sheet, corrections),
     meanings,
     origins,
     usesSaved: exact !== undefined,
-    warnings: [...(similar ? [headersChanged] : []), ...(proposed?.warnings ?? [])],
+    gone,
+    added: new Set([...headers.values()].filter((header) => !savedHeaders.has(header))),
+    hasLostKey: isKeyShorter && !isKeyGiven && gone.some((column) => column.corrections.some(isKey)),
+    warnings: [
+      ...(similar ? [headersChanged] : []),
+      ...describeGone(gone),
+      ...(exact || similar || isExport ? [] : describeUnused(saved, titles)),
+      ...(proposed?.warnings ?? []),
+    ],
   };
 }
 
 const headersChanged =
-  'The headers differ from the saved ones, so the saved meanings and defaults are only proposed.';
+  'The headers differ from the saved ones, so the columns need to be accepted again. Those that remain keep their saved meanings, and the defaults stay.';
 
-const isKey = ({ value, meaning }: Correction): boolean =>
-  value === undefined && (parseMeaning(meaning) ?? []).some(({ name }) => name === 'plan');
+function describeGone(gone: readonly GoneColumn[]): string[] {
+  if (gone.length === 0) return [];
+  const names = listNames(
+    gone.map(({ name }) => name),
+    gone.length,
+  );
+  return [`The sheet no longer has ${names}. Stored values that have no column stay as they are.`];
+}
 
-/** Finds the saved catalog that shares the most headers with a sheet, if that is more than half of its own. */
+/** A sheet that has only a few of the saved headers may be another sheet, or a much changed version of the same one. */
+function describeUnused(saved: readonly SavedCorrections[], titles: readonly string[]): string[] {
+  const closest = findSimilar(saved, titles, 0);
+  if (closest === undefined) return [];
+  const present = new Set(titles.map(toPlain));
+  const lacking = closest.headers.filter((header) => header !== '' && !present.has(toPlain(header)));
+  const keys = closest.corrections.filter(isKey).map(({ header }) => header);
+  return [
+    `The saved columns are not used, because the sheet lacks too many of them: ${listNames(lacking)}. Their key was ${listNames(keys)}. With other values in the key, stored plans would get second IDs.`,
+  ];
+}
+
+/** Finds the saved catalog that shares the most headers with a sheet, if that is more than `minShare` of its own. */
 function findSimilar(
   saved: readonly SavedCorrections[],
   titles: readonly string[],
+  minShare = 0.5,
 ): SavedCorrections | undefined {
   const present = new Set(titles.map(toPlain));
   const countShared = ({ headers }: SavedCorrections) =>
     headers.filter((header) => present.has(toPlain(header))).length;
   return saved
-    .filter((each) => each.corrections.some(isKey) && countShared(each) > each.headers.length / 2)
+    .filter((each) => each.corrections.some(isKey) && countShared(each) > each.headers.length * minShare)
     .sort((a, b) => countShared(a) - countShared(b))
     .at(-1);
 }

@@ -50,6 +50,8 @@ export interface CatalogSheet {
   readonly notes: readonly string[];
 }
 
+export const listTitles = ({ columns }: CatalogSheet): string[] => columns.map(({ title }) => title);
+
 const hasLetters = (cell: Cell): boolean => /\p{L}/u.test(textOf(cell));
 
 /** Three copays, such as 15/50/90, are neither. */

@@ -1,17 +1,21 @@
 /** Turns the rows of confirmed sheets into stated plans. */
+
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { nameTable, textOf, type UnreadableCell } from '../../sheets/row.ts';
 import type { Item } from '../layout.ts';
 import type { StatedPlan } from '../stated-plan.ts';
 import { toComparable } from './cells.ts';
 import type { CorrectedSheet } from './corrected-sheet.ts';
+import { warnOfDoubtfulCells } from './doubtful-cells.ts';
 import { type CatalogRow, createPlan, editPlan } from './edit-plan.ts';
 import { findKeyColumn, identifyRow } from './identify-row.ts';
+import { listRowWarnings } from './row-warnings.ts';
 
 export function* stateRows(sheets: readonly CorrectedSheet[], org: string): Generator<Item> {
   const rows: CatalogRow[] = [];
   for (const sheet of sheets) {
     for (const text of listNotes(sheet)) yield { kind: 'note', text };
+    for (const text of warnOfDoubtfulCells(sheet)) yield { kind: 'note', text, isWarning: true };
     for (const row of sheet.sheet.rows) {
       const key = identifyRow(sheet, row, org);
       if ('objectId' in key) rows.push({ sheet, row, key });
@@ -35,6 +39,7 @@ function statePlan(first: CatalogRow, others: readonly CatalogRow[], org: string
   return {
     ...first.key,
     isEdit: true,
+    listWarnings: (stored, edited) => listRowWarnings(first, stored, edited),
     values(stored, removesMissing = false) {
       if (cells.length > 0)
         return { plan: undefined, replaced: undefined, cells, findPlace: () => first.row.place };

@@ -1,4 +1,5 @@
 import { careCosts } from '../../rules/document/make.ts';
+import type { CellKind } from '../../sheets/doubts.ts';
 import { findHeader, type Header, squash } from '../../sheets/header.ts';
 import { hasMostNames, type IsHeader } from '../../sheets/joined-tables.ts';
 import type { Table } from '../../sheets/table.ts';
@@ -112,6 +113,12 @@ export const isMeasured = (name: string): boolean =>
     'validFrom',
     'validTo',
   ].includes(name) || readTierColumn(name) !== undefined;
+
+/** Returns what a column with numbers or dates holds, in a plan table or a rate table. */
+export function findCellKind(name: string): CellKind {
+  if (name === 'validFrom' || name === 'validTo') return 'date';
+  return name === 'copay' || readTierColumn(name)?.[1] === 'copay' ? 'copay' : 'amount';
+}
 
 /** Groups the column names that are not in `knownColumns` by what they contain. */
 export function sortColumns(header: readonly string[]) {

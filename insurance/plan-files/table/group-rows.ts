@@ -1,9 +1,11 @@
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
+import { CellDoubts } from '../../sheets/doubts.ts';
 import type { Frame } from '../../sheets/header.ts';
 import { NotationFinder } from '../../sheets/notation.ts';
 import { type Cell, nameTable, type TableRow, textOf } from '../../sheets/row.ts';
 import type { Table } from '../../sheets/table.ts';
 import {
+  findCellKind,
   findHeaderFaults,
   isMeasured,
   isOfPlan,
@@ -20,6 +22,7 @@ interface GroupedTable {
   readonly table: Table;
   readonly frame: Frame;
   readonly plans: ReadonlyMap<number, number>;
+  readonly doubts: CellDoubts;
 }
 
 /**
@@ -28,12 +31,14 @@ interface GroupedTable {
  *
  * @param needsPlan whether each row must name its plan
  * @param note gets what people should know about the rows
+ * @param warn gets the doubts about readable cells
  * @throws {ExplainedError} if no table has a header, if one has unknown columns, or if rows do not show their plan
  */
 export async function* groupRows(
   tables: readonly Table[],
   needsPlan: boolean,
   note: (text: string) => void,
+  warn = note,
 ): AsyncGenerator<readonly TableRow[]> {
   const grouping = new Grouping(needsPlan, note);
   const grouped: GroupedTable[] = [];
@@ -44,6 +49,7 @@ export async function* groupRows(
   }
   const { left, toPlan, notation } = grouping.finish();
   if (left.length === 0) note(`${tables[0]?.file} has a header, but no plans.`);
+  for (const text of grouped.flatMap(({ doubts }) => doubts.list(notation))) warn(text);
   const unfinished = new Map<number, TableRow[]>();
   for (const { table, frame, plans } of grouped) {
     for await (const row of readPlanRows(table, { ...frame, notation })) {
@@ -96,7 +102,10 @@ class Grouping {
     }
     const columns = toColumns(table, header.names);
     const frame = { row: header.row, columns, isHeader: isTableHeader };
-    const measured = header.names.flatMap((name, at) => (isMeasured(name) ? [at] : []));
+    const measured = header.names.flatMap((name, at) =>
+      isMeasured(name) ? [{ name, at, kind: findCellKind(name) }] : [],
+    );
+    const doubts = new CellDoubts();
     const plans = new Map<number, number>();
     let current: Current | undefined;
     let inherited = 0;
@@ -106,8 +115,10 @@ class Grouping {
         this.#note(`${nameTable(table)} row ${number} was skipped because it has totals.`);
         continue;
       }
-      for (const at of measured)
+      for (const { name, at, kind } of measured) {
         if (typeof cells[at] === 'string') this.#notation.add(cells[at], table.delimiter);
+        doubts.add(cells[at], kind, name, place);
+      }
       const next = this.#findPlan(cells, columns, current);
       if (next === undefined) throw new ExplainedError(this.#explain(table, number, current));
       if (next === current) inherited++;
@@ -120,7 +131,7 @@ class Grouping {
         `${nameTable(table)} rows without a plan: ${inherited}. They were assigned to the plan above them. To fill the column in ` +
           'Excel, select it, press F5, choose Special and Blanks, type =, press the Up arrow, and press Ctrl+Enter.',
       );
-    return [{ table, frame, plans }];
+    return [{ table, frame, plans, doubts }];
   }
 
   /** Returns the plan of a row; undefined if the row does not show it. */

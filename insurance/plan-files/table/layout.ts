@@ -23,8 +23,9 @@ async function* readSimpleTables(tables: readonly Table[], options: ReadOptions)
   const { rates: own, others, findings } = await readRateTables(tables);
   const rates = await shareRates(own, options);
   const note = (text: string) => findings.push({ kind: 'note', text });
+  const warn = (text: string) => findings.push({ kind: 'note', text, isWarning: true });
   const unrated: string[] = [];
-  for await (const rows of others.length > 0 ? groupRows(others, needsPlan, note) : []) {
+  for await (const rows of others.length > 0 ? groupRows(others, needsPlan, note, warn) : []) {
     yield* findings.splice(0);
     const plan = statePlan(rows, org);
     const key = toPlanKey(plan.id, plan.planYear);

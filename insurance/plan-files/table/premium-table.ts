@@ -10,13 +10,14 @@ import { listCounties, type StatedRates } from '../../rules/document/stated-rate
 import { familyTiers } from '../../rules/rating/household.ts';
 import { ageBands, type Rate } from '../../rules/rating/premium.ts';
 import { readAmount, readDay, readRatingArea, readText, readWhole, readYear } from '../../sheets/cells.ts';
+import { CellDoubts } from '../../sheets/doubts.ts';
 import { findHeader, findNotation, type Header, readRows, squash } from '../../sheets/header.ts';
 import type { Notation } from '../../sheets/notation.ts';
 import { nameTable, type Place, Row, type TableRow, textOf, type UnreadableCell } from '../../sheets/row.ts';
 import type { Table } from '../../sheets/table.ts';
 import type { Finding } from '../layout.ts';
 import { type ChangeRates, toFaultCell } from '../stated-plan.ts';
-import { isTableHeader } from './columns.ts';
+import { findCellKind, isTableHeader } from './columns.ts';
 import { isTotal } from './group-rows.ts';
 import { checkCounties, readCounties, readParts, readPlaces } from './place-cells.ts';
 import { readRevision } from './plan-rows.ts';
@@ -73,11 +74,11 @@ export async function readRateTables(tables: readonly Table[]) {
       continue;
     }
     const frame = { row: header.row, columns: toColumns(table, header), isHeader: isTableHeader };
-    const notation = await findNotation(
-      table,
-      frame,
-      (name) => /^valid/.test(name) || rateColumns.includes(name),
+    const notation = await findNotation(table, frame, isRateOrDate);
+    const measured = [...frame.columns].flatMap(([name, at]) =>
+      isRateOrDate(name) ? { name, at, kind: findCellKind(name) } : [],
     );
+    const doubts = new CellDoubts();
     let isEmpty = true;
     for await (const each of readRows(table, { ...frame, notation })) {
       isEmpty = false;
@@ -92,18 +93,22 @@ export async function readRateTables(tables: readonly Table[]) {
       const id = row.require('plan', readText);
       const year = row.require('planYear', readYear);
       if (id === undefined || year === undefined) continue;
+      for (const { name, at, kind } of measured) doubts.add(each.cells[at], kind, name, each.place);
       findings.push(...checkCounties(each, counties));
       const planYear = String(year);
       const known = plans.get(toPlanKey(id, planYear));
       if (known === undefined) plans.set(toPlanKey(id, planYear), { id, planYear, rows: [each] });
       else known.rows.push(each);
     }
+    for (const text of doubts.list(notation)) findings.push({ kind: 'note', text, isWarning: true });
     if (isEmpty) findings.push({ kind: 'gap', text: `${nameTable(table)} has a header, but no rates.` });
   }
   const rates = new Map<string, TableRates>();
   for (const [key, { id, planYear, rows }] of plans) rates.set(key, readPlanRates(id, planYear, rows));
   return { rates, others, findings };
 }
+
+const isRateOrDate = (name: string): boolean => /^valid/.test(name) || rateColumns.includes(name);
 
 function toColumns(table: Table, { texts }: Header): ReadonlyMap<string, number> {
   const columns = new Map<string, number>();

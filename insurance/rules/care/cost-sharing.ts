@@ -2,6 +2,7 @@
 import { equal, type JsonObject } from '../../../src/lib/json/value.ts';
 import type { Benefit } from '../../../src/plan/types.ts';
 import {
+  hasCommaBeforeCents,
   hasMisplacedComma,
   type NumberNotation,
   readNumber,
@@ -145,7 +146,7 @@ function combine(parts: readonly Part[]): Price | undefined {
 export function parsePrice(typed: string): Price | undefined {
   if (isNotCovered(typed.trim())) return { covered: false };
   // A file shows whether it has decimal commas; a single `$70,50` may be a typo.
-  if (/\d,\d\d?(?!\d)/.test(typed)) return undefined;
+  if (hasCommaBeforeCents(typed)) return undefined;
   // Only a share can have more than two decimals.
   if (/\.\d{3}(?!\d*\s*(?:%|co-?ins))/i.test(typed)) return undefined;
   const parts = readParts(typed);

@@ -1,4 +1,5 @@
 /** The rows of cost sharing: deductibles, maximums, and services of both kinds. */
+import { toUsualWords } from '../../../insurance/plan-files/catalog/prices.ts';
 import { byImportance } from '../../../insurance/rules/care/benefits.ts';
 import {
   keepTerms,
@@ -9,6 +10,7 @@ import {
 } from '../../../insurance/rules/care/cost-sharing.ts';
 import { namedServices } from '../../../insurance/rules/care/service-words.ts';
 import { present } from '../../../insurance/rules/document/make.ts';
+import { hasCommaBeforeCents } from '../../../insurance/rules/written-values.ts';
 import { readAmount } from '../../../insurance/sheets/cells.ts';
 import { findCopayAfter, findHighestCopay } from '../../../src/plan/document/merge.ts';
 import type { Benefit, Plan } from '../../../src/plan/types.ts';
@@ -23,7 +25,7 @@ export interface CostField<Value = unknown> extends Field<Value> {
 
 /** A file shows whether it has decimal commas; a single `$70,50` may be a typo. */
 export const readUnrounded = (text: string): number | undefined =>
-  /\d,\d\d?(?!\d)|\de/i.test(text) ? undefined : readAmount(text);
+  hasCommaBeforeCents(text) || /\de/i.test(text) ? undefined : readAmount(text);
 
 /** Refuses fractions of a cent, as in `2.0000`. */
 export const readDollars = (text: string): number | undefined =>
@@ -84,7 +86,8 @@ function toCellPrice({ covered = true, copay, coinsurance, per, deductibleApplie
 function parseCellPrice(text: string, shown: Price | undefined): Reading<Price> {
   // For a copay, a bare number means dollars, as in a file's copay column.
   const isCopay = shown?.copay !== undefined && shown.coinsurance === undefined;
-  const price = parsePrice(text) ?? (isCopay ? parsePrice(`$${text}`) : undefined);
+  const words = toUsualWords(text);
+  const price = parsePrice(words) ?? (isCopay ? parsePrice(`$${words}`) : undefined);
   if (price === undefined)
     return { error: 'Enter $25, 30% after deductible, $5 and 50%, No charge, or Not covered.' };
   return { value: toCellPrice(keepTerms(price, text, shown)) };

@@ -22,7 +22,7 @@ test.each([
   ['Number', '4,5'],
   ['Number', '0815'],
   ['Number', '9007199254740993'],
-  ['True or false', '1'],
+  ['True or false', 'maybe'],
   ['List', 'a, b'],
   ['List', '[null]'],
   ['List', '[""]'],

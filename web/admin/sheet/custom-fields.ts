@@ -1,4 +1,7 @@
 /** The rows of "Custom fields". The limits are those of `Custom` in the contract. */
+import { readFlag, readQuantity } from '../../../insurance/plan-files/catalog/custom-cells.ts';
+import { hasCommaBeforeCents } from '../../../insurance/rules/written-values.ts';
+import { american } from '../../../insurance/sheets/notation.ts';
 import type { Custom, Plan } from '../../../src/plan/types.ts';
 import { checkName, parseText } from './attribute-fields.ts';
 import { toEntryField } from './detail-fields.ts';
@@ -35,15 +38,21 @@ const isNumber = (value: unknown): value is number =>
 const isItem = (item: unknown): boolean =>
   typeof item === 'string' ? 'value' in parseText(item) : typeof item === 'boolean' || isNumber(item);
 
+/** Reads a number as an import does, but refuses `4,5`, which may be a typo, and `0815`, which is probably a code. */
+const readTypedNumber = (text: string): number | undefined =>
+  hasCommaBeforeCents(text) || /^0\d/.test(text) ? undefined : readQuantity(text, american);
+
 function parseAs(type: CustomType, text: string, stored?: unknown): Reading<Custom[string]> {
   if (type === 'Text' || text === '') return parseText(text, undefined, stored);
   if (type === 'True or false') {
-    const flag = parseJson(text.toLowerCase());
-    return typeof flag === 'boolean' ? { value: flag } : { error: 'Enter true or false.' };
+    const value = readFlag(text.trim());
+    return value === undefined ? { error: 'Enter true, false, yes, or no.' } : { value };
+  }
+  if (type === 'Number') {
+    const value = readTypedNumber(text.trim());
+    return isNumber(value) ? { value } : { error: 'Enter a number of up to 15 digits, such as 1200 or 0.5.' };
   }
   const value = parseJson(text);
-  if (type === 'Number')
-    return isNumber(value) ? { value } : { error: 'Enter a number of up to 15 digits, such as 1200 or 0.5.' };
   if (Array.isArray(value) && value.length <= maxItems && value.every(isItem)) return { value };
   return { error: `Enter up to ${maxItems} values in brackets, such as ["broker", 3, true].` };
 }

@@ -1,9 +1,13 @@
 /** Builds the corrections that answer a question. */
+import { groupBy } from '../../../../src/lib/group-by.ts';
 import { type Correction, toPlain } from '../../../people-files/census/corrections.ts';
+import { toFieldName } from '../../field-name.ts';
+import { parseCustomHeader } from '../columns.ts';
 import type { CorrectedSheet, Source } from '../corrected-sheet.ts';
 import { type Target, writeMeaning } from '../meanings.ts';
 import type { Answer } from '../review-types.ts';
 import type { SheetColumn } from '../sheet.ts';
+import { proposeType } from './custom-type.ts';
 
 export const listHeaders = (sources: readonly Source[]): string[] => [
   ...new Set(sources.map(({ column }) => column.header)),
@@ -23,6 +27,30 @@ export function changeTargets<Changed extends Source>(
     const targets = listTargets(corrected, header).map((target) => ({ ...target, ...changes.get(target) }));
     return { header, meaning: writeMeaning(targets) };
   });
+}
+
+/** Returns the correction that confirms how a column is read now. */
+export const keepMeaning = (corrected: CorrectedSheet, header: string): Correction => ({
+  header,
+  meaning: writeMeaning(listTargets(corrected, header)),
+});
+
+/** Returns the correction that makes a column a custom field, under a name that no other column has. */
+export function toCustomField(
+  corrected: CorrectedSheet,
+  column: SheetColumn,
+  type = proposeType(column, corrected.sheet),
+): Correction {
+  const others = corrected.sources.filter((source) => source.column.header !== column.header);
+  const taken = new Set(others.flatMap(({ target }) => parseCustomHeader(target.name)?.name ?? []));
+  return { header: column.header, meaning: `custom ${toFieldName(column.header, taken)} (${type})` };
+}
+
+/** Returns the columns that fill nothing but a custom field. */
+export function listCustomColumns({ sources }: CorrectedSheet): SheetColumn[] {
+  return [...groupBy(sources, ({ column }) => column)].flatMap(([column, own]) =>
+    own.every(({ target }) => parseCustomHeader(target.name)) ? column : [],
+  );
 }
 
 /** Returns an answer that reads some values of a column as others. */

@@ -1,8 +1,10 @@
 /** Finds the columns with deductibles, out-of-pocket maximums, and prices, which may have two in a cell. */
+
 import { toServiceCode } from '../../../rules/care/service-codes.ts';
 import { readYesNo } from '../../../sheets/cells.ts';
 import { american, type Notation } from '../../../sheets/notation.ts';
 import { type Cell, textOf } from '../../../sheets/row.ts';
+import { isUncoveredHalf } from '../cell-parts.ts';
 import { findCellNotation, isEmpty, splitPair, takeHalf } from '../cells.ts';
 import { findColumn } from '../columns.ts';
 import { readQuantity } from '../custom-cells.ts';
@@ -132,7 +134,7 @@ function hasNoPrices(column: WordedColumn): boolean {
   return mayCount && !texts.some((text) => /[$%]/.test(text));
 }
 
-export function fitsValues({ column, targets }: Candidate, notation: Notation): boolean {
+export function fitsValues({ column, targets }: Omit<Candidate, 'rank'>, notation: Notation): boolean {
   if (listTexts(column).length === 0) return true;
   return targets.every(({ name, half }) => {
     const { kind, read = String } = findColumn(name) ?? {};
@@ -142,6 +144,7 @@ export function fitsValues({ column, targets }: Candidate, notation: Notation): 
       return false;
     const isUsable = (cell: Cell) =>
       isEmpty(cell) ||
+      isUncoveredHalf(cell, { name, half }) ||
       isReadable(cell, read, notation) ||
       (kind === 'price' && isAmbiguousAbbreviation(textOf(cell))) ||
       // A fraction is unreadable only until its question is answered.

@@ -1,3 +1,4 @@
+import { hasTime } from '../../../sheets/cells.ts';
 import { type CustomType, customTypes } from '../custom-cells.ts';
 import type { CatalogSheet, SheetColumn } from '../sheet.ts';
 import { listTexts, measure, measureReadable, nearlyAll } from './values.ts';
@@ -23,7 +24,8 @@ export function proposeType(
   if (measure(column, isYesOrNo) >= share) return 'yes/no';
   // Eight digits may be a date, but also an account number.
   const mayBeDate = hasAny(words, 'date on effective start end') || !texts.some((text) => /^\d+$/.test(text));
-  if (mayBeDate && measureReadable(column, customTypes.date, notation) >= share) return 'date';
+  if (mayBeDate && measureReadable(column, customTypes.date, notation) >= share)
+    return texts.some(isTimestamp) ? 'text' : 'date';
   // Only files with semicolons usually have decimal commas. Elsewhere, `1,2` lists two numbers.
   const hasCommaList = table.delimiter !== ';' && texts.some((text) => /^\d+,\d\d?$/.test(text));
   if (
@@ -34,6 +36,10 @@ export function proposeType(
     return 'number';
   return hasLists(words, texts) ? 'list' : 'text';
 }
+
+/** As a text, an ISO timestamp keeps its time, and searches still compare it as an instant. */
+const isTimestamp = (text: string): boolean =>
+  /^\d{4}-\d\d-\d\d[T ]\d\d:[\d:.]+Z?$/i.test(text) && hasTime(text);
 
 /** Whether digits name something, so that no digit may be lost. */
 function hasCodes(words: Words, texts: readonly string[]): boolean {

@@ -1,7 +1,10 @@
+import { toPlain } from '../../../people-files/census/corrections.ts';
 import { textOf } from '../../../sheets/row.ts';
 import type { Table } from '../../../sheets/table.ts';
 import { isOwnHeader } from '../columns.ts';
 import { maxColumns } from '../limits.ts';
+import { isKey } from '../meanings.ts';
+import type { ColumnChoices } from '../review-types.ts';
 import { isKnownHeader } from './match-header.ts';
 import { hasPlansAsColumns } from './unfit.ts';
 import { isWording } from './values.ts';
@@ -28,4 +31,15 @@ export function findHeaderRow(table: Table): number | undefined {
   const hasNumbers = below.some((texts) => !texts.every(isWording));
   const isLikely = header.length >= minUnknownWidth || (counts[first] === 1 && table.sheet === undefined);
   return isLikely && header.length > 1 && header.every(isWording) && hasNumbers ? first + 1 : undefined;
+}
+
+/** Finds the row, counted from 1, with a header that is given or saved as a key. That also works in a narrow table. */
+export function findKeyRow(table: Table, { given = [], saved = [] }: ColumnChoices = {}): number | undefined {
+  const keys = [...given, ...saved.flatMap(({ corrections }) => corrections)]
+    .filter(isKey)
+    .map(({ header }) => toPlain(header));
+  const at = table.beginning
+    .map((cells) => new Set(cells.map((cell) => toPlain(textOf(cell))).filter(Boolean)))
+    .findIndex((texts) => texts.size > 1 && keys.some((key) => texts.has(key)));
+  return at === -1 ? undefined : at + 1;
 }

@@ -1,14 +1,12 @@
 /** Asks about numbers in prices that can be read in two ways. */
 
 import { textOf } from '../../../sheets/row.ts';
-import { toFieldName } from '../../field-name.ts';
 import { findCellNotation, isEmpty, isFault, readCell } from '../cells.ts';
-import { parseCustomHeader } from '../columns.ts';
 import type { CorrectedSheet, Source } from '../corrected-sheet.ts';
 import { type Target, terms } from '../meanings.ts';
 import { readBareNumber, readCatalogPrice, writeCatalogPrice, writePercent } from '../prices.ts';
-import type { Answer, Question } from '../review-types.ts';
-import { changeTargets, findAnswered, listHeaders, replaceValues } from './answers.ts';
+import { type Answer, awaited, type Question } from '../review-types.ts';
+import { changeTargets, findAnswered, listHeaders, replaceValues, toCustomField } from './answers.ts';
 import { listNames, quote } from './phrasing.ts';
 import { listTexts } from './values.ts';
 import { askAboutDollars, askAboutWording } from './wording-questions.ts';
@@ -20,6 +18,8 @@ interface Prices extends Source {
   readonly bare: readonly { readonly text: string; readonly number: number }[];
   /** From 0 to 1, the percentages of which no word says who pays them. */
   readonly shares: readonly number[];
+  /** From 0 to 1, the percentages that are called coinsurance. Some insurers use that word for their own share. */
+  readonly coinsurances: readonly number[];
   readonly hasDollars: boolean;
 }
 
@@ -37,6 +37,7 @@ const isFraction = ({ number }: { readonly number: number }): boolean => number 
 function describePrices(source: Source, { notation }: CorrectedSheet): Prices {
   const bare: { text: string; number: number }[] = [];
   const shares: number[] = [];
+  const coinsurances: number[] = [];
   let hasDollars = false;
   for (const value of source.column.values.values()) {
     const cell = source.take(value.cell);
@@ -46,25 +47,27 @@ function describePrices(source: Source, { notation }: CorrectedSheet): Prices {
     const number = readBareNumber(text, ownNotation)?.number;
     if (number) bare.push({ text, number });
     hasDollars ||= text.includes('$');
-    const isBareShare = text.includes('%') && !/co-?ins|you pay|100 ?% covered|^covered/i.test(text);
-    const price = isBareShare ? readCatalogPrice(text, ownNotation) : undefined;
-    if (price !== undefined) shares.push(price.coinsurance ?? 0);
+    const lacksPayer = text.includes('%') && !/you pay|100 ?% covered|^covered/i.test(text);
+    const price = lacksPayer ? readCatalogPrice(text, ownNotation) : undefined;
+    if (price !== undefined) (/co-?ins/i.test(text) ? coinsurances : shares).push(price.coinsurance ?? 0);
   }
   if (hasOnlyShares(source.target))
     for (const { number } of bare) shares.push(number > 1 ? number / 100 : number);
-  return { ...source, words: toWords(source.column.title), bare, shares, hasDollars };
+  return { ...source, words: toWords(source.column.title), bare, shares, coinsurances, hasDollars };
 }
 
 const hasOnlyShares = ({ share }: Target): boolean => share === 'coinsurance' || share === 'plan pays';
 
 export function askAboutPrices(corrected: CorrectedSheet, chosen: ReadonlySet<string>): Question[] {
   const all = corrected.listPrices().map((source) => describePrices(source, corrected));
+  const aboutPayer = askWhoPays(corrected, all, chosen);
   return [
     ...askAboutFractions(corrected, all),
     ...askAboutOnes(corrected, all),
-    ...askWhoPays(corrected, all, chosen),
+    ...(aboutPayer.length > 0 ? aboutPayer : askWhoPaysCoinsurance(corrected, all, chosen)),
     ...askAboutDollars(corrected, all),
     ...askAboutUnit(corrected, all),
+    ...askAboutPercentHeader(corrected, all),
     ...askAboutFullCoverage(corrected, all),
     ...all.flatMap((prices) => (chosen.has(prices.column.header) ? [] : askAboutLimit(corrected, prices))),
     ...all.flatMap((prices) => askAboutWording(corrected, prices)),
@@ -165,6 +168,37 @@ function askWhoPays(
   ];
 }
 
+/** A plan hardly pays less, so a row with a lower percentage has the member's shares. */
+const minPlanShare = 0.3;
+
+/** A member rarely pays more than half in network, so `80% coinsurance` may be the plan's share. */
+function askWhoPaysCoinsurance(
+  corrected: CorrectedSheet,
+  all: readonly Prices[],
+  chosen: ReadonlySet<string>,
+): Question[] {
+  // Under Planbase's own headers, coinsurance is always the member's.
+  const foreign = all.filter(({ column, target }) => column.title !== target.name);
+  const inNetwork = foreign.filter(
+    ({ target, words }) => target.name.startsWith('benefit ') && !words.includes('member'),
+  );
+  if (!inNetwork.some(({ coinsurances }) => coinsurances.some((share) => share > 0.5))) return [];
+  const isDoubtful = corrected.sheet.rows.some(({ cells }) => {
+    const shares = inNetwork.flatMap(
+      ({ column, take }) =>
+        readCell(take(cells[column.at] ?? ''), readCatalogPrice, corrected.notation).value?.coinsurance ?? [],
+    );
+    return Math.max(...shares) > 0.5 && Math.min(...shares) >= minPlanShare;
+  });
+  if (!isDoubtful) return [];
+  const asShares = foreign.map((each) => ({ ...each, shares: [...each.shares, ...each.coinsurances] }));
+  return askWhoPays(corrected, asShares, chosen).map((question) => ({
+    ...question,
+    text: `${question.text} Without an answer, the member pays them.`,
+    ...awaited,
+  }));
+}
+
 /** `Orthodontia: $1,500` and `Skilled nursing: 60` are more often limits than copays. */
 function askAboutLimit(corrected: CorrectedSheet, prices: Prices): Question[] {
   const { column, target, words, bare, hasDollars } = prices;
@@ -177,11 +211,9 @@ function askAboutLimit(corrected: CorrectedSheet, prices: Prices): Question[] {
   const example = allowance || visits;
   if (!example) return [];
   const { header } = column;
-  const taken = new Set([...corrected.columns.keys()].flatMap((name) => parseCustomHeader(name)?.name ?? []));
-  const meaning = `custom ${toFieldName(header, taken)} (text)`;
   const answers = [
     { label: 'A price', corrections: changeTargets(corrected, [prices], () => ({})) },
-    { label: 'A limit, to keep as your own field', corrections: [{ header, meaning }] },
+    { label: 'A limit, to keep as your own field', corrections: [toCustomField(corrected, column, 'text')] },
   ];
   const text = `Is ${quote(example)} in ${quote(header)} the member's price, or a limit on what the plan covers?`;
   return [{ text, headers: [header], answers }];
@@ -216,6 +248,27 @@ function askAboutUnit(corrected: CorrectedSheet, all: readonly Prices[]): Questi
     const couldBeShares = bare.length > 0 && bare.every(({ number }) => number > 1 && number <= 100);
     return !isStated && couldBeShares && usuallyShared.test(target.name);
   });
+  return toUnitQuestion(corrected, open);
+}
+
+/** Under `Specialist Copay (%)`, 20 may be a percentage. */
+function askAboutPercentHeader(corrected: CorrectedSheet, all: readonly Prices[]): Question[] {
+  const open = all.filter(
+    ({ target, words, bare }) =>
+      target.share === undefined &&
+      words.includes('percent') &&
+      hasAny(words, 'copay dollar') &&
+      !bare.some(isFraction) &&
+      bare.some(({ number }) => number <= 100),
+  );
+  return toUnitQuestion(corrected, open).map((question) => ({
+    ...question,
+    text: `${question.text} Without an answer, they are dollars.`,
+    ...awaited,
+  }));
+}
+
+function toUnitQuestion(corrected: CorrectedSheet, open: readonly Prices[]): Question[] {
   if (open.length === 0) return [];
   const headers = listHeaders(open);
   const answers = [

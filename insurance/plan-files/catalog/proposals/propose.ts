@@ -8,7 +8,7 @@ import { findColumn, parseCustomHeader } from '../columns.ts';
 import { maxCustomFields } from '../custom-cells.ts';
 import { parseMeaning, type Target, writeMeaning } from '../meanings.ts';
 import type { CatalogSheet, SheetColumn } from '../sheet.ts';
-import type { Candidate, WordedColumn } from './candidate.ts';
+import { type Candidate, type WordedColumn, withWords } from './candidate.ts';
 import { findCostCandidate, fitsValues } from './cost-candidates.ts';
 import { proposeType } from './custom-type.ts';
 import { listFieldCandidates } from './field-candidates.ts';
@@ -28,7 +28,7 @@ const maxColumnsPerValue = 3;
 
 /** @param settled the meanings of the columns that need no proposal, by header */
 export function proposeMeanings(sheet: CatalogSheet, settled: ReadonlyMap<string, string>): Proposal {
-  const columns = sheet.columns.map((column) => ({ ...column, words: toWords(column.title) }));
+  const columns = sheet.columns.map(withWords);
   const services = chooseServices(columns.map(({ words }) => words));
   const open = columns.filter(({ header }) => !settled.has(header));
   const fixed = columns.map((column) => ({
@@ -80,7 +80,10 @@ function keepOwnHeader(column: WordedColumn, { notation }: CatalogSheet): Candid
 }
 
 /** Headings that span columns are not read. So a deductible below "Out-of-network" or "Family" must not pass for the usual one. */
-function isUnderOtherHeading({ column, targets }: Candidate, { table, headerRow }: CatalogSheet): boolean {
+export function isUnderOtherHeading(
+  { column, targets }: Candidate,
+  { table, headerRow }: CatalogSheet,
+): boolean {
   const above = table.beginning[headerRow - 2] ?? [];
   const text = textOf(above.slice(0, column.at + 1).findLast(textOf));
   const heading = toWords(text);
@@ -113,10 +116,10 @@ function choose(
 }
 
 /** Whether two columns have the copay and the coinsurance of one price, or are never filled in the same row. */
-function completes(one: Candidate, other: Candidate, { rows }: CatalogSheet): boolean {
+export function completes(one: Candidate, other: Pick<Candidate, 'column'>, { rows }: CatalogSheet): boolean {
   const kind = findColumn(one.targets[0]?.name ?? '')?.kind;
   if ((kind !== 'price' && kind !== 'amount') || one.column.title === other.column.title) return false;
-  const hasShares = ({ column }: Candidate) => hasAny(column.words, 'coinsurance percent');
+  const hasShares = ({ column }: typeof other) => hasAny(column.words, 'coinsurance percent');
   if (kind === 'price' && hasShares(one) !== hasShares(other)) return true;
   return rows.every(
     ({ cells }) => isEmpty(cells[one.column.at] ?? '') || isEmpty(cells[other.column.at] ?? ''),

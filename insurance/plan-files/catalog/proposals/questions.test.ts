@@ -69,6 +69,8 @@ test.each([
   ['ID,Chiropractic\nA,20', ['A price'], '$20 copay'],
   ['ID,Office visit\nA,80/20', [], ''],
   [',,Plan pays\nID,Ded,ER\nA,5,40%', [], ''],
+  ['ID,ER,ER coinsurance\nA,30% after deductible,0.3', [], '30% coinsurance after deductible'],
+  ['ID,ER,OON ER\nA,$5,60% coinsurance', [], '$5 copay'],
   ['ID,ER\nA,NC', ['Not covered'], 'Not covered'],
 ])('the prices of %j need the answers %j', async (csv, labels, prices) => {
   const plans = await answer(csv, ...labels);
@@ -114,8 +116,8 @@ test('a value that all plans lack stops the import, and one that only some lack 
   const { reviews } = await accept('ID,Plan type,Rx ded\nA,PPO,50\nB,,50', []);
   expect(reviews[0].questions).toMatchObject([
     { text: '2 plans have no year.', defaultFor: 'planYear', isOptional: false },
-    { defaultFor: 'planType', isOptional: true },
     { text: expect.stringContaining('"Rx ded" is only for drugs'), isOptional: false },
+    { defaultFor: 'planType', isOptional: true },
   ]);
 });
 
@@ -147,4 +149,103 @@ test.each([
   const { plans, reviews } = await accept(csv, [...defaults, ...questions[0].answers[0].corrections]);
   expect(plans.map(({ custom }) => custom?.extra)).toEqual([value, value, undefined, undefined]);
   expect(reviews[0].warnings.at(-1)).toStartWith('1 cell is unreadable, in "Extra".');
+});
+
+const costs = (planCostShares) => ({ planCostShares });
+const price = (benefit) => ({ benefits: [benefit] });
+const key = (id) => ({ objectId: `example.com:${id}:2027` });
+
+test.each([
+  [
+    'ID,Medical Ded (Individual),Dental Ded\nA,1500,50',
+    [costs({ deductible: 50 }), costs({ deductible: 1500 })],
+  ],
+  [
+    'ID,PCP,PCP\nA,$20,$25',
+    [price({ copay: 20 }), price({ copay: 25 }), price({ otherTiers: [{ copay: 25 }] })],
+  ],
+  ['ID,Start,Start\nA,2026-01-01,2027-01-01', [{ planYear: 2026 }, { planYear: 2027 }]],
+  ['ID,ER\nA,80% coinsurance', [price({ coinsurance: 0.2 }), price({ coinsurance: 0.8 })]],
+  ['ID,ER Copay (%)\nA,20', [price({ copay: 20 }), price({ coinsurance: 0.2 }), price({ coinsurance: 0.8 })]],
+  [
+    'ID,Ded,Family Ded\nA,$500/$1500,$1000/$3000',
+    [
+      costs({ familyDeductible: 1000, otherTiers: [{ deductible: 1500, familyDeductible: 3000 }] }),
+      costs({ familyDeductible: 1500 }),
+    ],
+  ],
+  [
+    'ID,OOP,Family OOP\nA,$500/$1500,$1000',
+    [costs({ outOfPocketLimit: 500, familyOutOfPocketLimit: 1000 }), costs({ familyOutOfPocketLimit: 1500 })],
+  ],
+  [
+    'ID,ER,ER coinsurance\nA,30%,0.2',
+    [price({ coinsurance: 0.3 }), price({ coinsurance: 0.2 }), { benefits: [] }],
+  ],
+  ['Contract ID,Plan ID\nH1,001', [key('H1_001'), key('001')]],
+  ['Carrier,Plan ID\nElm,1', [key('Elm_1'), key('1')]],
+])('%j is imported without an answer, and each answer settles its question', async (csv, results) => {
+  const [{ questions, isConfirmed }] = (await accept(csv)).reviews;
+  expect({ questions, isConfirmed }).toMatchObject({ questions: [{ isAwaited: true }], isConfirmed: true });
+  const answered = await Promise.all(
+    questions[0].answers.map(({ corrections }) => accept(csv, [...defaults, ...corrections])),
+  );
+  expect(answered).toMatchObject(results.map((plan) => ({ plans: [plan], reviews: [{ questions: [] }] })));
+});
+
+test.each([
+  ['two columns that agree', 'ID,Ded,Medical Ded\nA,$500,500'],
+  ["coinsurance under Planbase's own header", 'ID,benefit ambulance\nA,80% coinsurance'],
+  ['a HIOS ID beside another code', 'Plan ID,Contract ID\n12345TX0010001,C7'],
+  [
+    'a deductible that is not covered out of network',
+    'ID,Ded\nA,In-Network: $500 / Out-of-Network: Not Covered',
+  ],
+])('nothing is asked about %s', async (_, csv) => {
+  const { reviews, plans, said } = await accept(csv);
+  expect(reviews[0].questions).toEqual([]);
+  expect(plans).toMatchObject([costs({ deductible: csv.includes('Ded') ? 500 : 7 })]);
+  expect(said).toEqual([expect.stringContaining('defaults')]);
+});
+
+test.each([
+  ['a price', 'Carrier,Ded,Card\nElm,5,20% up to $50\nElm,5,10/30/60'],
+  [
+    "a column that makes a network's row a plan",
+    'Carrier,Ded,Level,Wait\nElm,5,PPO,short\nElm,9,Non-network,long',
+  ],
+])('%s is not suggested as the key', async (_, csv) => {
+  const [{ questions }] = (await accept(csv)).reviews;
+  expect(questions[0]).toMatchObject({
+    text: expect.stringContaining('Which column identifies'),
+    answers: [],
+  });
+});
+
+test('the deductible and the type that a sheet has are offered before a default', async () => {
+  const csv = 'ID,Name,2027 Ded,2027 Family Ded\nA,Elm Gold (HMO-POS),$500,$900\nB,Repose PPO900,$900,$1800';
+  const [year] = defaults;
+  const [{ questions }] = (await accept(csv, [year])).reviews;
+  expect(questions.map(({ answers }) => answers.length)).toEqual([2, 2]);
+  const { plans } = await accept(csv, [year, ...questions.flatMap(({ answers }) => answers[0].corrections)]);
+  expect(plans).toMatchObject([
+    { planName: 'Elm Gold (HMO-POS)', planType: 'HMO-POS', ...costs({ deductible: 500 }) },
+    { planType: 'PPO', ...costs({ deductible: 900 }) },
+  ]);
+});
+
+test('a default type wins, and the names that contradict it are reported', async () => {
+  const { reviews, plans } = await accept('ID,Name\nA,Elm HMO\nB,Elm PPO\nC,Elm HMO or EPO');
+  expect(plans.map(({ planType }) => planType)).toEqual(['PPO', 'PPO', 'PPO']);
+  expect(reviews[0].questions[0].text).toEndWith('1 name has another: "Elm HMO".');
+});
+
+test('only one question at a time offers meanings for a column, and the answers add up', async () => {
+  const csv = 'ID,Ded,ER\nA,500,80%\nB,500,0%';
+  const [first, waiting] = (await accept(csv)).reviews[0].questions;
+  expect(waiting).toMatchObject({ text: expect.stringContaining('First answer'), answers: [] });
+  const [second] = (await accept(csv, [...defaults, ...first.answers[1].corrections])).reviews[0].questions;
+  expect(second.answers[1].corrections).toEqual([
+    { header: 'ER', meaning: 'benefit emergency-room (coinsurance) (after deductible)' },
+  ]);
 });

@@ -1,4 +1,5 @@
 /** What only a person can say about a sheet. A question is asked only if its answer changes what is stored. */
+
 import { count } from '../../../../src/lib/count.ts';
 import { toPlain } from '../../../people-files/census/corrections.ts';
 import { isNull } from '../../../sheets/nulls.ts';
@@ -7,29 +8,39 @@ import { isEmpty, readCell } from '../cells.ts';
 import { parseCustomHeader } from '../columns.ts';
 import type { CorrectedSheet, Source } from '../corrected-sheet.ts';
 import { customTypes, readQuantity } from '../custom-cells.ts';
-import { type Question, toDefault } from '../review-types.ts';
+import { needsAnswer, type Question, toDefault } from '../review-types.ts';
+import type { SettledSheet } from '../settle-columns.ts';
 import { changeTargets, findAnswered, listHeaders } from './answers.ts';
 import { proposeType } from './custom-type.ts';
 import { askAboutNines, askAboutSideColumns } from './doubts.ts';
 import { askAboutKey } from './key-questions.ts';
+import { askAboutDefaultType, offerColumns } from './offers.ts';
 import { listNames, quote } from './phrasing.ts';
 import { askAboutPrices } from './price-questions.ts';
+import { askAboutLostKey, askAboutNewColumns } from './renamed-questions.ts';
+import { askAboutRivals } from './rival-questions.ts';
+import { takeTurns } from './take-turns.ts';
 import { isReadable, listFilled, most } from './values.ts';
 
 /** What a new plan needs besides its key, and how a question calls that. */
 const requiredValues = { planYear: 'year', planType: 'type', deductible: 'deductible' };
 
-/** @param chosen the headers whose meanings a person has stated, as opposed to proposed ones */
-export function listQuestions(corrected: CorrectedSheet, chosen: ReadonlySet<string>): Question[] {
+export function listQuestions(settled: SettledSheet): Question[] {
+  const { corrected, origins } = settled;
   const { sources, sheet } = corrected;
   if (sources.length === 0 || sheet.rows.length === 0) return [];
+  // A person has stated or saved the meanings of these headers. The others are only proposed.
+  const chosen = new Set([...origins].flatMap(([header, origin]) => (origin === 'values' ? [] : header)));
+  const aboutLostKey = askAboutLostKey(settled);
   const questions = [
-    ...askAboutKey(corrected, chosen),
+    ...(aboutLostKey.some(({ answers }) => answers.length > 0) ? [] : askAboutKey(corrected, chosen)),
     ...Object.entries(requiredValues).flatMap(([name, noun]) => askForDefault(corrected, name, noun)),
     ...sources.flatMap((source) => askAboutZero(corrected, source)),
     ...sources.flatMap((source) => askAboutNines(corrected, source)),
+    ...askAboutRivals(corrected, chosen),
     ...askAboutPrices(corrected, chosen),
     ...askAboutSideColumns(corrected, chosen),
+    ...askAboutDefaultType(corrected),
     ...sources.flatMap((source) =>
       chosen.has(source.column.header)
         ? []
@@ -37,8 +48,14 @@ export function listQuestions(corrected: CorrectedSheet, chosen: ReadonlySet<str
     ),
   ];
   // A column with several meanings may raise the same question for each.
-  return [...new Map(questions.map((question) => [question.text, question])).values()];
+  const distinct = [...new Map(questions.map((question) => [question.text, question])).values()];
+  // The saved meaning of a renamed column may answer any other question about it.
+  return takeTurns([...aboutLostKey, ...askAboutNewColumns(settled), ...distinct.sort(byUrgency)]);
 }
+
+const byUrgency = (a: Question, b: Question): number =>
+  Number(a.isOptional ?? false) - Number(b.isOptional ?? false) ||
+  Number(needsAnswer(b)) - Number(needsAnswer(a));
 
 function askForDefault(corrected: CorrectedSheet, name: string, noun: string): Question[] {
   const { defaults, sheet } = corrected;
@@ -64,7 +81,7 @@ function askForDefault(corrected: CorrectedSheet, name: string, noun: string): Q
     {
       text: sentences.filter(Boolean).join(' '),
       headers: listHeaders(corrected.listSources(name)),
-      answers: isOptional || name === 'planYear' ? [] : [onlyUpdate],
+      answers: isOptional || name === 'planYear' ? [] : [...offerColumns(corrected, name), onlyUpdate],
       defaultFor: name,
       isOptional,
     },

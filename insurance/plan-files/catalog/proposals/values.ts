@@ -1,6 +1,6 @@
 /** Judges a column by all of its values. */
 import { american, type Notation } from '../../../sheets/notation.ts';
-import { type Cell, type Parse, textOf } from '../../../sheets/row.ts';
+import { type Cell, isMarked, type Parse, textOf } from '../../../sheets/row.ts';
 import { isEmpty, isFault, readCell } from '../cells.ts';
 import type { SheetColumn, SheetValue } from '../sheet.ts';
 
@@ -23,8 +23,11 @@ export function measure(column: SheetColumn, test: (text: string, cell: Cell) =>
 }
 
 /** Until the meanings are known, an unrelated column, such as one with `1,2`, can distort a sheet's notation. */
-export const isReadable = (cell: Cell, parse: Parse<unknown>, notation: Notation): boolean =>
-  [notation, american].some((each) => readCell(cell, parse, each).kind === 'value');
+export function isReadable(cell: Cell, parse: Parse<unknown>, notation: Notation): boolean {
+  // A footnote mark does not change what its column means.
+  const unmarked = isMarked(cell) ? textOf(cell) : cell;
+  return [notation, american].some((each) => readCell(unmarked, parse, each).kind === 'value');
+}
 
 export const measureReadable = (column: SheetColumn, parse: Parse<unknown>, notation: Notation): number =>
   measure(column, (_, cell) => isReadable(cell, parse, notation));

@@ -1,0 +1,31 @@
+/** Takes from a company's cells the parts that state one value of a plan. */
+import type { Price } from '../../rules/care/cost-sharing.ts';
+import { american, type Notation } from '../../sheets/notation.ts';
+import { type Cell, textOf } from '../../sheets/row.ts';
+import { readCell } from './cells.ts';
+import type { Target } from './meanings.ts';
+import { readCatalogPrice } from './prices.ts';
+
+/** Returns the `HMO` of `Elm Gold HMO 500`; undefined if the name has no type, or several. */
+export function findTypeInName(name: string): string | undefined {
+  const found = name.toUpperCase().match(/(?<!\p{L})(?:HMO[-/ ]?POS|D?HMO|D?PPO|EPO|POS|PFFS)(?!\p{L})/gu);
+  const [type, other] = new Set(found);
+  return other === undefined ? type?.replace(/^HMO.?POS$/, 'HMO-POS') : undefined;
+}
+
+/** In `$1,500 / Not Covered`, the other half says that the plan has no such deductible. */
+export const isUncoveredHalf = (cell: Cell, { name, half }: Target): boolean =>
+  half !== undefined &&
+  /.deductible$/i.test(name) &&
+  readCatalogPrice(textOf(cell), american)?.covered === false;
+
+/** Leaves out a cell that only repeats a part of another, as `30%` does beside `30% after deductible`. */
+export function dropRepeatedAmounts(cells: readonly Cell[], notation: Notation): Cell[] {
+  const prices = cells.map((cell) => readCell(cell, readCatalogPrice, notation).value ?? {});
+  return cells.filter((_, at) => !prices.some((whole) => isPartOf(prices[at] ?? {}, whole)));
+}
+
+const isPartOf = (part: Price, whole: Price): boolean =>
+  Boolean(part.copay || part.coinsurance) &&
+  Object.keys(part).length < Object.keys(whole).length &&
+  Object.entries(part).every(([name, value]) => Reflect.get(whole, name) === value);

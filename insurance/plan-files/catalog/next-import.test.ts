@@ -1,0 +1,180 @@
+import { expect, test } from 'bun:test';
+import { addSaved } from '../../people-files/census/corrections.ts';
+import { MemoryStore } from '../store.fixture.ts';
+import { convertCatalog } from './catalog.fixture.ts';
+import { toDefault } from './review-types.ts';
+
+const defaults = [toDefault('planYear', '2027'), toDefault('planType', 'PPO')];
+const choices = { given: defaults, isAccepted: true };
+const toCorrections = (meanings) =>
+  Object.entries(meanings).map(([header, meaning]) => ({ header, meaning }));
+
+/** Imports two versions of a sheet. Returns the result of the second, and the plan with the key A. */
+async function importTwice(first, second, options = {}) {
+  const store = new MemoryStore();
+  await store.import({ 'plans.csv': first }, { choices });
+  const { said, kinds } = await store.import({ 'plans.csv': second }, { choices, ...options });
+  return { said: said.join('\n'), kinds, plan: store.plans.A };
+}
+
+/** Saves the columns of a sheet. Returns a function that reads its next version. */
+async function saveColumns(csv, meanings, values = []) {
+  const { reviews } = await convertCatalog(csv, {
+    ...choices,
+    given: [...defaults, ...toCorrections(meanings), ...values],
+  });
+  return async (next, given = []) => {
+    const result = await convertCatalog(next, { saved: addSaved([], reviews[0]), given, isAccepted: true });
+    return { ...result.reviews[0], plan: result.plans[0] };
+  };
+}
+
+const waived = '$250 waived if admitted';
+
+test.each([
+  ['does not hold up a plan without that value', 'ID,Ded,ER,OON ER', waived, 750],
+  ['holds up a plan with that value', 'ID,Ded,ER,OON ER', '$200', 500],
+  [
+    "holds up any plan under Planbase's own headers",
+    'plan,deductible,benefit ambulance,benefit x-ray',
+    waived,
+    500,
+  ],
+])('an unreadable cell %s', async (_, header, formerPrice, deductible) => {
+  const toSheet = (amount, price) => `${header}\nA,${amount},${price},40%\nB,900,$100,40%\n`;
+  const { plan } = await importTwice(toSheet(500, formerPrice), toSheet(750, waived));
+  expect(plan.planCostShares.deductible).toBe(deductible);
+});
+
+test('an unreadable cell holds up a plan that has its benefit twice', async () => {
+  const store = new MemoryStore();
+  await store.import({ 'plans.csv': 'ID,Ded,ER\nA,500,$200\n' }, { choices });
+  store.edit('A', ({ benefits }) => benefits.push({ ...benefits[0], objectId: 'second' }));
+  const { kinds } = await store.import({ 'plans.csv': `ID,Ded,ER\nA,750,${waived}\nB,5,$5\n` }, { choices });
+  expect(kinds).toEqual(['kept', 'new']);
+});
+
+test("an unchanged row with an unreadable cell is no conflict in a colleague's import", async () => {
+  const store = new MemoryStore();
+  const files = { 'plans.csv': `ID,Ded,ER\nA,500,${waived}\nB,5,$5\n` };
+  await store.import(files, { choices });
+  store.edit('A', (plan) => Object.assign(plan, { state: 'TX' }));
+  expect((await store.import(files, { choices, subject: 'colleague' })).kinds).toEqual([
+    'unchanged',
+    'unchanged',
+  ]);
+});
+
+test('one warning counts the prices that keep their stored terms', async () => {
+  const { said } = await importTwice(
+    'ID,Ded,PCP,Inpatient,ER\nA,500,20% after deductible,$300 per day,$90 after deductible\n',
+    'ID,Ded,PCP,Inpatient,ER\nA,500,$25,$350,$95 after deductible\n',
+  );
+  expect(said).toMatch(
+    /2 prices keep .* kept "per day"; benefit primary-care of a:A:2027 kept "after deductible"\./,
+  );
+});
+
+test('values without a column are named only if the sheet adds a custom field', async () => {
+  const first = 'ID,Ded,OOP,PCP,Region\nA,500,900,$20,West\n';
+  expect((await importTwice(first, 'ID,Ded,PCP new\nA,500,$35\n')).said).toContain(
+    'stay as they are: "outOfPocketLimit", "benefit primary-care", and "custom region".',
+  );
+  expect((await importTwice(first, 'ID,Ded\nA,600\n')).said).not.toContain('no column');
+});
+
+test("stored plans of the sheet's insurers are named if it lacks them, and so is a respelled key", async () => {
+  const { said } = await importTwice(
+    'ID,Carrier,Ded\nA,Elm,5\nppo-1,Elm,5\nB,Elm,5\nC,Oak,5\n',
+    'ID,Carrier,Ded\nA,Elm,5\nPPO 1,Elm,5\n',
+  );
+  expect(said).toMatch(/lacks 2 stored plans .*: a:B:2027; a:ppo-1:2027\./);
+  expect(said).toContain('"PPO 1" beside "ppo-1"');
+});
+
+test('an export of some plans gets no warning about the others', async () => {
+  const { said, kinds } = await importTwice('ID,Ded\nA,5\nB,5\n', 'objectId,deductible\na:A:2027,6\n');
+  expect(kinds).toEqual(['changed']);
+  expect(said).not.toContain('lacks');
+});
+
+test.each([{ replaces: true }, { replaces: false }, { subject: 'colleague' }])(
+  'a row with another insurer and name gets a warning with both names, given %j',
+  async (options) => {
+    const { said } = await importTwice(
+      'ID,Carrier,Name,Ded\nA,Elm,Elm Gold,0\nB,Elm,Elm Plus,0\n',
+      'ID,Carrier,Name,Ded\nA,Fir,Fir Basic,300\nB,Elm,Elm Extra,0\n',
+      options,
+    );
+    expect(said).toMatch(/1 stored plan has .* "Elm Gold" from Elm, and its row has "Fir Basic" from Fir\./);
+  },
+);
+
+test('a new column leaves the answers about the others in force', async () => {
+  const read = await saveColumns('ID,Ded,Inpatient\nA,5,60%', {
+    Inpatient: 'benefit hospital-stay (coinsurance)',
+  });
+  expect(await read('ID,Ded,Inpatient,Region\nA,5,60%,West')).toMatchObject({
+    questions: [],
+    isConfirmed: true,
+  });
+});
+
+test.each(['Emergency', 'ER 2028'])(
+  'a column renamed to "%s" is offered its saved meaning and values',
+  async (header) => {
+    const read = await saveColumns(
+      `ID,Ded,ER\nA,5,${waived}\nB,5,$9`,
+      { ER: 'benefit emergency-room (no deductible)' },
+      [{ header: 'ER', value: waived, meaning: '$250' }],
+    );
+    const next = `ID,Ded,${header}\nA,5,${waived}\nB,5,$9`;
+    const { questions, warnings, isConfirmed } = await read(next);
+    expect(isConfirmed).toBe(true);
+    expect(warnings).toContainEqual(expect.stringContaining('no longer has "ER"'));
+    expect(await read(next, questions[0].answers[0].corrections)).toMatchObject({
+      questions: [],
+      plan: { benefits: [{ copay: 250, deductibleApplies: 'no' }] },
+    });
+  },
+);
+
+test.each([
+  ['a column is inserted', 'ID,Region,Ded,,PCP,Ded,PCP\nA,West,500,,$20,1500,$60'],
+  ['the columns are moved', 'PCP,PCP,ID,Ded,Ded\n$20,$60,A,500,1500'],
+])('a column that was saved by its letter follows its header if %s', async (_, next) => {
+  const read = await saveColumns('ID,Ded,,PCP,Ded,PCP\nA,500,,$20,1500,$60', {
+    'column E': 'out-of-network deductible',
+    'column F': 'out-of-network benefit primary-care',
+  });
+  expect((await read(next)).plan).toMatchObject({
+    planCostShares: { deductible: 500, otherTiers: [{ deductible: 1500 }] },
+    benefits: [{ copay: 20, otherTiers: [{ copay: 60 }] }],
+  });
+});
+
+test('a key that has lost a column stops the import until either answer is given', async () => {
+  const read = await saveColumns('Contract ID,Plan ID,Ded\nH1,001,5', {
+    'Contract ID': 'plan',
+    'Plan ID': 'plan',
+  });
+  const next = 'Contract No,Plan ID,Ded\nH1,001,5';
+  const { isConfirmed, questions } = await read(next);
+  expect(isConfirmed).toBe(false);
+  const results = await Promise.all(questions[0].answers.map(({ corrections }) => read(next, corrections)));
+  expect(results.map(({ plan }) => plan.objectId)).toEqual([
+    'example.com:H1_001:2027',
+    'example.com:001:2027',
+  ]);
+});
+
+test('a key under another recognized header raises no question', async () => {
+  const read = await saveColumns('Plan ID,Ded,PCP\nA,5,$5', {});
+  expect(await read('Plan Code,Ded,PCP\nA,5,$5')).toMatchObject({ questions: [], firstId: 'ORG:A:2027' });
+});
+
+test('a sheet with too few of the saved headers is found by its key, and the review names the saved key', async () => {
+  const read = await saveColumns('Series,Slot,Ded,PCP\nH1,001,5,$5', { Series: 'plan', Slot: 'plan' });
+  const { warnings } = await read('Slot,Premium\n001,410');
+  expect(warnings[0]).toContain('"Series", "Ded", and "PCP". Their key was "Series" and "Slot".');
+});

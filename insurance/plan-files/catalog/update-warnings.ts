@@ -1,0 +1,74 @@
+import { count } from '../../../src/lib/count.ts';
+import { toShownId } from '../../../src/plan/id.ts';
+import type { Decision, StoredPlans } from '../decision.ts';
+import type { Finding } from '../layout.ts';
+import { nameSeries, type Series } from '../series.ts';
+import type { RowWarning } from '../stated-plan.ts';
+import { listExamples, listNames, quote } from './proposals/phrasing.ts';
+import type { CatalogReview } from './review-types.ts';
+
+/** Any of the values without a column may be the renamed one, so more than a few are named. */
+const maxNamedValues = 50;
+
+/** Ignores case, spaces, and punctuation. */
+const toLooseId = (objectId: string): string => objectId.toLowerCase().replaceAll(/[^\p{L}\d]/gu, '');
+
+/** Warns once for a whole catalog of each way in which the stored plans may not end up as its author expects. */
+export class UpdateWarnings {
+  readonly #stored: StoredPlans | undefined;
+  readonly #cases: Record<RowWarning['kind'], Set<string>> = {
+    'other plan': new Set(),
+    'kept terms': new Set(),
+    'no column': new Set(),
+  };
+  readonly #series = new Map<string, Series>();
+  readonly #listedIds = new Set<string>();
+  /** The IDs of the new plans, by their loose form. */
+  readonly #newIds = new Map<string, string>();
+
+  /** @param stored undefined if the import may not change stored plans */
+  constructor(sheets: readonly CatalogReview[], stored: StoredPlans | undefined) {
+    // An export has only the plans that someone has selected, so it is expected to lack others.
+    this.#stored = sheets.some(({ headers }) => headers.includes('objectId')) ? undefined : stored;
+  }
+
+  add({ kind, objectId, plan, former, held, warnings = [] }: Decision): void {
+    for (const warning of warnings) this.#cases[warning.kind].add(warning.text);
+    if (this.#stored === undefined) return;
+    this.#listedIds.add(objectId);
+    if (kind === 'new') this.#newIds.set(toLooseId(objectId), objectId);
+    const { _org, planYear, state, issuer, attributes } = plan ?? former ?? held ?? {};
+    const series = { _org, planYear, state, issuer, attributes };
+    const name = nameSeries(series);
+    if (name !== undefined) this.#series.set(name, series);
+  }
+
+  async *list(): AsyncGenerator<Finding> {
+    const storedIds =
+      this.#series.size > 0 ? await this.#stored?.listSeries?.([...this.#series.values()]) : [];
+    const lacking = (storedIds ?? []).filter((objectId) => !this.#listedIds.has(objectId)).sort();
+    for (const text of [...this.#describeRows(), ...this.#describeLacking(lacking)])
+      yield { kind: 'note', text, isWarning: true };
+  }
+
+  *#describeRows(): Generator<string> {
+    const { 'other plan': plans, 'kept terms': prices, 'no column': values } = this.#cases;
+    if (plans.size > 0)
+      yield `${count(plans.size, 'stored plan has', 'stored plans have')} another insurer and name in the sheet: ${listExamples([...plans])}. If these are different plans, add a column to the key, so that one does not replace the other.`;
+    if (prices.size > 0)
+      yield `${count(prices.size, 'price keeps', 'prices keep')} stored terms that the sheet does not state: ${listExamples([...prices])}. To change a term, write it in the cell, as in "$35, no deductible".`;
+    if (values.size > 0)
+      yield `The sheet adds a custom field to stored plans, and has no column for these values, which stay as they are: ${listNames([...values], maxNamedValues)}. If a column was renamed, give it its former meaning.`;
+  }
+
+  *#describeLacking(lacking: readonly string[]): Generator<string> {
+    if (lacking.length === 0) return;
+    yield `The sheet lacks ${count(lacking.length, 'stored plan')} of the same year, state, and insurer: ${listExamples(lacking)}. An import does not delete such plans.`;
+    const respelled = lacking.flatMap((objectId) => {
+      const newId = this.#newIds.get(toLooseId(objectId));
+      return newId === undefined ? [] : `${quote(toShownId(newId))} beside ${quote(toShownId(objectId))}`;
+    });
+    if (respelled.length > 0)
+      yield `A key that is spelled differently creates another plan: ${listExamples(respelled)}. To update the stored plan, use its spelling.`;
+  }
+}
