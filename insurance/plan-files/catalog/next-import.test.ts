@@ -178,3 +178,8 @@ test('a sheet with too few of the saved headers is found by its key, and the rev
   const { warnings } = await read('Slot,Premium\n001,410');
   expect(warnings[0]).toContain('"Series", "Ded", and "PCP". Their key was "Series" and "Slot".');
 });
+
+test('an ID that is too long is also reported if the columns need no review', async () => {
+  const { said } = await importTwice('plan,deductible\nA,5\n', `plan,deductible\n${'k'.repeat(120)},5\n`);
+  expect(said).toContain('1 plan would be refused, because an ID is too long.');
+});

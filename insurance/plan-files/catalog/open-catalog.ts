@@ -2,11 +2,13 @@
  * A catalog is a table with one row for each plan. Its sheets are read (`sheet.ts`), their columns get meanings
  * (`settle-columns.ts`), a person confirms those (`review-sheet.ts`), and each row then edits a plan (`edit-plan.ts`).
  */
+
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { nameTable } from '../../sheets/row.ts';
 import { listWarnings, type Table } from '../../sheets/table.ts';
 import type { Item, ReadOptions } from '../layout.ts';
 import { findKnownHeaderRow } from './detect.ts';
+import { warnOfLongIds } from './long-ids.ts';
 import { findHeaderRow, findKeyRow } from './proposals/header-row.ts';
 import { explainUnfit } from './proposals/unfit.ts';
 import { reviewSheet } from './review-sheet.ts';
@@ -61,6 +63,10 @@ export async function openCatalog(
         const isFileUsed = sheets.some(({ sheet }) => sheet.table.file === table.file);
         yield { kind: isFileUsed ? 'note' : 'gap', text };
       }
+      // The web app skips the review of saved columns, but a new row may have a longer key.
+      for (const { corrected } of used.filter(isKnown))
+        for (const text of await warnOfLongIds(corrected, { findOrg: async () => org }))
+          yield { kind: 'note', text, isWarning: true };
       yield* stateRows(sheets, org);
       for (const text of listWarnings(tables)) yield { kind: 'note', text };
     },

@@ -52,8 +52,8 @@ function* editMonthly(random) {
     ];
     yield { csv: lines.map((line) => toCsv(line)).join(''), columns };
     for (const row of rows) {
-      const column = random.pick(all.filter(({ meaning }) => meaning !== 'plan'));
-      row.set(column, random.pick(column.values));
+      for (const column of all)
+        if (column.meaning !== 'plan' && random.chance(0.4)) row.set(column, random.pick(column.values));
     }
     if (random.chance(0.3)) rows = [...random.shuffled(rows).slice(1), makeRow()];
     if (random.chance(0.5)) columns = random.shuffled(columns);
