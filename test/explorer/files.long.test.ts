@@ -135,8 +135,9 @@ test('an old workbook reverts a later edit only on request', async () => {
 
 test('continues after the connection was lost, and names cells that cannot be read', async () => {
   await drop(edit(edit(workbook, '$20.00 Copay', '$21.00 Copay'), '$60.00 Copay after deductible', '#N/A'));
-  await heading('1 plan would change');
+  await heading('1 plan would change, 1 plan is held up');
   await page.getByText('"#N/A" is an error').waitFor();
+  await expectGoodView(page);
   // The answer to the first request is lost, but not the request.
   let lost = 0;
   await page.context().route('**/v1/transactions**', async (route) => {
@@ -166,7 +167,7 @@ test('keeps back what somebody else has changed, until people decide otherwise',
   const edited = edit(edit(workbook, '$20.00 Copay', '$21.00 Copay'), '$60.00 Copay', '$65.00 Copay');
   await drop(edited);
   await page.getByText('Kept, because ann has changed it').waitFor();
-  await heading('Nothing would change');
+  await heading('1 plan is held up');
   await press('Add my changes to theirs');
   await heading('1 plan would change');
   // Meanwhile, she changes it again.

@@ -257,9 +257,6 @@ test('a new plan gets counties and rates, and is quoted', async () => {
     await page.getByLabel(label).fill(text);
   await button('Create').click();
   await page.getByText('The plan has no rates').waitFor();
-  await button('Go to Metal level').click();
-  await page.keyboard.type('Silver');
-  await cell('EHB share').fill('99%');
   await button('Rates').click();
   await button('Add a rating area').click();
   const form = page.getByRole('dialog');
@@ -278,6 +275,10 @@ test('a new plan gets counties and rates, and is quoted', async () => {
   await button('Change').click();
   await form.waitFor({ state: 'hidden' });
   await cell('Age 40, Rating area 1').fill('511');
+  await page.keyboard.press('Enter');
+  await button('Go to Metal level').click();
+  await page.keyboard.type('Silver');
+  await cell('EHB share').fill('99%');
   await save('Saved.');
   const body = JSON.stringify({ county: '10001', planYear: 2027, people: [{ age: 40 }, { age: 64 }] });
   const quote = await (await fetch(`${api}/v1/quotes`, { method: 'POST', headers, body })).json();

@@ -5,6 +5,7 @@ import { groupBy } from '../../../src/lib/group-by.ts';
 import { countRemovedCustom } from '../../../src/plan/custom.ts';
 import { listNewFindings } from '../../rules/checks/check-changes.ts';
 import type { EditFinding } from '../../rules/checks/finding.ts';
+import { omitGapsWithoutRates } from '../../rules/checks/gaps.ts';
 import { type ChangeLine, removed, writeLine } from '../../rules/document/describe.ts';
 import type { Decision, Note } from '../decision.ts';
 import { type CurrentPlans, readVariants } from '../whole-plan.ts';
@@ -16,6 +17,8 @@ export type ReviewStore = CurrentPlans;
 /** What the files do with one variant. */
 export interface Decided extends Decision {
   readonly name: string | undefined;
+  /** Whether the files name the revision that they are based on. */
+  readonly hasRevision?: boolean;
 }
 
 type InVariants<Item> = Item & { readonly objectIds: readonly string[] };
@@ -30,6 +33,12 @@ export interface ReviewedPlan {
   readonly changes: readonly InVariants<ChangeLine>[];
   /** Those that the stored plan does not have. */
   readonly findings: readonly EditFinding[];
+  /** Whether it is new, and quotes omit it because it has no rates. */
+  readonly isUnquoted?: boolean;
+  /** Whether the file would add or change it, but nothing of that is written. */
+  readonly isHeld?: boolean;
+  /** Whether the file names the revision that it is based on. Only then can later edits be merged with it. */
+  readonly hasRevision?: boolean;
   /** How the plan still differs from the file afterward. */
   readonly notes: readonly InVariants<Note>[];
   readonly remarks: readonly InVariants<{ readonly text: string }>[];
@@ -51,7 +60,9 @@ export async function reviewPlan(
     kind,
     writes: written.length,
     changes: kind === 'changed' ? gather(written, describeVariant, writeLine) : [],
-    findings: written.length === 0 ? [] : listNewFindings(variants),
+    ...omitGapsWithoutRates(written.length === 0 ? [] : listNewFindings(variants), variants),
+    isHeld: written.length === 0 && decided.some(isHeldUp),
+    hasRevision: decided.some(({ hasRevision }) => hasRevision),
     notes: gather(decided, listNotes, ({ text }) => text),
     remarks:
       written.length === 0
@@ -63,6 +74,9 @@ export async function reviewPlan(
   };
   return { plan, written };
 }
+
+const isHeldUp = ({ kind, contested }: Decision): boolean =>
+  kind === 'kept' || kind === 'invalid' || contested !== undefined;
 
 function remarkOnCustom({ before, after }: VariantChange): { readonly text: string }[] {
   const fields = before === undefined ? 0 : countRemovedCustom(before, after);

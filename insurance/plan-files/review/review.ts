@@ -49,6 +49,8 @@ export interface Review {
   /** Where the plans would differ from the landscape file. */
   readonly differences: readonly Difference[];
   readonly notes: readonly string[];
+  /** What the files may do by mistake. Nothing is held up because of these. */
+  readonly warnings?: readonly string[];
   readonly credits: CreditEffect;
   /** Whether a plan that changes has rates, before or after. */
   readonly hasRates?: boolean;
@@ -116,13 +118,20 @@ async function decideFiles(files: PlanFiles | undefined, options: ReviewOptions)
   const texts = { gap: new Set<string>(), note: new Set<string>() };
   const markets = { withdrawal: [] as Declaration[], declaration: [] as Declaration[] };
   const differences: Difference[] = [];
+  const warnings: string[] = [];
+  const withRevision = new Set<string>();
   let count = 0;
   let holdsNew = false;
   let refusal: string | undefined;
   for await (const step of files
-    ? readSteps(files, { ...options, followers: options.stored, isReviewed: true })
+    ? readSteps(noteRevisions(files, withRevision), {
+        ...options,
+        followers: options.stored,
+        isReviewed: true,
+      })
     : []) {
     if (step.kind === 'cell') cells.push(step.cell);
+    else if (step.kind === 'note' && step.isWarning) warnings.push(step.text);
     else if (step.kind === 'gap' || step.kind === 'note') texts[step.kind].add(step.text);
     else if (step.kind === 'difference') differences.push(step);
     else if (step.kind === 'refusal') refusal = step.text;
@@ -132,21 +141,33 @@ async function decideFiles(files: PlanFiles | undefined, options: ReviewOptions)
       const key = toPlanId(decision);
       cells.push(...decision.cells);
       holdsNew ||= decision.held !== undefined && decision.former === undefined;
-      byPlan.set(key, [...(byPlan.get(key) ?? []), parkDecision(decision)]);
+      const parked = parkDecision(decision, withRevision.has(decision.objectId));
+      byPlan.set(key, [...(byPlan.get(key) ?? []), parked]);
       options.onProgress(++count);
     }
   }
   const { withdrawal: withdrawals, declaration: declarations } = markets;
   const [gaps, notes] = [[...texts.gap], [...texts.note]];
-  return { byPlan, holdsNew, cells, gaps, notes, differences, refusal, withdrawals, declarations };
+  return { byPlan, holdsNew, cells, gaps, notes, warnings, differences, refusal, withdrawals, declarations };
 }
 
-function parkDecision(decision: Decision): () => Promise<Decided> {
+/** Returns the same files. Reading them collects the IDs of the plans for which they name a revision. */
+const noteRevisions = (files: PlanFiles, objectIds: Set<string>): PlanFiles => ({
+  ...files,
+  async *read(options) {
+    for await (const item of files.read(options)) {
+      if (item.kind === 'plan' && item.plan.revision !== undefined) objectIds.add(item.plan.objectId);
+      yield item;
+    }
+  },
+});
+
+function parkDecision(decision: Decision, hasRevision: boolean): () => Promise<Decided> {
   const { plan, former, held, ...outline } = decision;
   const name = (plan ?? former ?? held)?.planName;
   // A plan that is not written is read again if its other variants change.
   const read = isWritten(decision) ? park(decision) : async () => outline;
-  return async () => ({ ...(await read()), name });
+  return async () => ({ ...(await read()), name, hasRevision });
 }
 
 function toWrites({ name }: ReviewedPlan, written: readonly VariantChange[]): PlanWrites {

@@ -2,6 +2,7 @@ import { expect, test } from 'bun:test';
 import sample from '../../../test/fixtures/plan.json' with { type: 'json' };
 import { checkChanges, listNewFindings } from './check-changes.ts';
 import { checkPlan } from './check-plan.ts';
+import { omitGapsWithoutRates } from './gaps.ts';
 import { byAge, inVariants, makeVariants, setLimits } from './variants.fixture.ts';
 
 const set = (values) => (plan) => Object.assign(plan, values);
@@ -80,4 +81,11 @@ test('editors learn which rate is off the curve, and the API’s findings keep t
   const changes = change(setRates({ prices: { ...byAge(400.1), 40: 520 } }));
   const [{ rate, ...finding }] = checkChanges(changes);
   expect([rate, checkPlan(changes.map(({ after }) => after))]).toEqual(['prices/40', [finding]]);
+});
+
+test('a plan without rates has no gaps to check, unless it is losing its rates', () => {
+  const check = (changes) => omitGapsWithoutRates(checkChanges(changes), changes);
+  const losing = change(set({ premiums: [], ehbShare: undefined }));
+  expect(check(losing).findings.map(({ property }) => property)).toContain('premiums');
+  expect(check(losing.map(({ after }) => ({ after })))).toEqual({ findings: [], isUnquoted: true });
 });

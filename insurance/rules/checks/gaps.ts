@@ -4,7 +4,8 @@ import { findKind } from '../../../src/plan/kind.ts';
 import type { Plan, Premium } from '../../../src/plan/types.ts';
 import { listCounties } from '../document/stated-rates.ts';
 import { nameArea, toArea } from './check-rate-table.ts';
-import type { Doubt } from './finding.ts';
+import type { Doubt, EditFinding } from './finding.ts';
+import { listSides, type PlanChange } from './plan-change.ts';
 import { listNamedRates } from './rate-names.ts';
 
 export function* findGaps(plan: Plan): Generator<Doubt> {
@@ -31,6 +32,23 @@ export function* findGaps(plan: Plan): Generator<Doubt> {
   if (metalLevel === undefined) yield { property: 'metalLevel', text: 'The plan has no metal level.' };
   if (plan.ehbShare === undefined && market === 'individual' && variant !== '00' && metal !== 'catastrophic')
     yield { property: 'ehbShare', text: 'The plan has no EHB share, which tax credits depend on.' };
+}
+
+/**
+ * Many companies only store and search their plans. So if a plan has no rates, before or after a change, nothing that it
+ * lacks for quotes is a thing to check. `isUnquoted` then takes the place of the finding that it has no rates.
+ *
+ * @param changes the variants of one plan
+ */
+export function omitGapsWithoutRates(
+  findings: EditFinding[],
+  changes: readonly PlanChange[],
+): { readonly findings: EditFinding[]; readonly isUnquoted?: boolean } {
+  if (changes.flatMap(listSides).some(({ premiums }) => premiums?.length)) return { findings };
+  return {
+    findings: findings.filter(({ code }) => code !== 'incomplete'),
+    isUnquoted: findings.some(({ property }) => property === 'premiums'),
+  };
 }
 
 function* findRateGaps(premium: Premium, isForAllAges: boolean): Generator<Doubt> {

@@ -2,6 +2,8 @@ import { findVariantInId, splitVariant, toShownId } from '../../../src/plan/id.t
 import { Link } from '../../ui/parts.tsx';
 import { listVariants } from '../sheet/columns.ts';
 
+export const toSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+
 /** A plan's name and ID. Many plans share a name. */
 export function PlanLink({ objectId, name }: { readonly objectId: string; readonly name: string }) {
   const id = splitVariant(toShownId(objectId)).standardId;

@@ -1,31 +1,39 @@
 import type { ReviewedPlan } from '../../../insurance/plan-files/review/review-plan.ts';
 import { count } from '../../../src/lib/count.ts';
+import { hasInsurance } from '../../site.ts';
 import { Long } from '../../ui/long.tsx';
 import { Changed } from '../../ui/parts.tsx';
 import type { Checked } from '../../ui/worker/check.ts';
 import { Apply } from './apply.tsx';
 import { CheckAgain } from './check-again.tsx';
 import { Checks, Credits } from './checks.tsx';
-import { InVariants, PlanLink } from './plan-parts.tsx';
+import { NotApplied, UnusedCells } from './not-applied.tsx';
+import { InVariants, PlanLink, toSentence } from './plan-parts.tsx';
 import type { FilesState } from './session.ts';
-import { explainNoChange } from './status.ts';
+import { explainNoChange, replacesEdits } from './status.ts';
 
 /** What files would change, what they would not, and the buttons to apply it. */
 export function Review({ checked, state }: { readonly checked: Checked; readonly state: FilesState }) {
-  const { plans, cells, gaps, differences, notes, declarations } = checked;
+  const { plans, cells, gaps, differences, declarations } = checked;
   const written = plans.filter(({ writes }) => writes > 0);
-  const noted = plans.filter((plan) => plan.notes.length > 0);
+  const warnings = [...(replacesEdits(checked) ? [editsAreReplaced] : []), ...(checked.warnings ?? [])];
+  const notes = [...describeUnquoted(written), ...checked.notes];
   const hasEffect = checked.writes + declarations.length > 0;
   if (checked.refusal !== undefined) return <Refusal text={checked.refusal} state={state} />;
   return (
     <>
+      <NotApplied plans={plans} state={state} />
+      {cells.length > 0 && <UnusedCells checked={checked} state={state} />}
+      {!state.isUndone && <Warnings of={warnings} />}
       {/* Ids and file names can be wider than a phone. */}
       <div class="two file-review" style={{ overflowWrap: 'anywhere' }}>
         <div>
           {(checked.hasRates || declarations.length > 0) && !state.isUndone && (
             <Credits checked={checked} state={state} />
           )}
-          {written.length > 0 && !state.isUndone && <Checks plans={written} />}
+          {written.length > 0 && !state.isUndone && (
+            <Checks plans={written} hasWarnings={warnings.length + cells.length > 0} />
+          )}
           <section class="card part" aria-labelledby="what">
             <h2 id="what">{state.saved === undefined ? 'What would change' : 'What the file changes'}</h2>
             {written.length === 0 && <p>{explainNoChange(checked, state)}</p>}
@@ -33,20 +41,6 @@ export function Review({ checked, state }: { readonly checked: Checked; readonly
           </section>
         </div>
         <div>
-          {noted.length > 0 && <NotApplied plans={noted} state={state} />}
-          {cells.length > 0 && (
-            <section class="card part side note" aria-labelledby="cells">
-              <h2 id="cells">{count(cells.length, 'cell')} could not be used</h2>
-              <ul>
-                <Long of={cells}>{(cell, at) => <li key={at}>{cell}</li>}</Long>
-              </ul>
-              {checked.hasImplausible && (
-                <CheckAgain state={state} with={{ isConfirmed: true }}>
-                  These values are correct
-                </CheckAgain>
-              )}
-            </section>
-          )}
           {gaps.length > 0 && (
             <section class="card part side note" aria-labelledby="gaps">
               <h2 id="gaps">Left out or missing</h2>
@@ -72,6 +66,14 @@ export function Review({ checked, state }: { readonly checked: Checked; readonly
       {hasEffect && <Apply checked={checked} state={state} />}
     </>
   );
+}
+
+function describeUnquoted(plans: readonly ReviewedPlan[]): string[] {
+  const { length } = plans.filter(({ isUnquoted }) => isUnquoted);
+  if (length === 0 || !hasInsurance) return [];
+  return [
+    `${count(length, 'plan has', 'plans have')} no rates, so quotes omit ${length === 1 ? 'it' : 'them'}.`,
+  ];
 }
 
 const maxLines = 8;
@@ -120,49 +122,17 @@ function PlanChanges({ plan }: { readonly plan: ReviewedPlan }) {
   );
 }
 
-const toSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+const editsAreReplaced =
+  'This file has no revisions, so its values replace any edits that were made to them in Planbase. To keep an edit, make it in the file, too.';
 
-/** Lists what will not be applied. The user can choose other rules and preview again. */
-function NotApplied({
-  plans,
-  state,
-}: {
-  readonly plans: readonly ReviewedPlan[];
-  readonly state: FilesState;
-}) {
-  const remedies = new Set(plans.flatMap(({ notes }) => notes.map(({ remedy }) => remedy)));
+function Warnings({ of: warnings }: { readonly of: readonly string[] }) {
+  if (warnings.length === 0) return null;
   return (
-    <section class="card part side" aria-labelledby="kept">
-      <h2 id="kept">Not applied</h2>
+    <section class="card part side note file-summary" aria-labelledby="warnings">
+      <h2 id="warnings">{count(warnings.length, 'warning')}</h2>
       <ul>
-        <Long of={plans}>
-          {({ objectId, name, notes }) => (
-            <li key={objectId}>
-              <PlanLink objectId={objectId} name={name} />
-              {notes.map(({ text, objectIds }) => (
-                <p key={text}>
-                  {toSentence(text)} <InVariants of={objectIds} />
-                </p>
-              ))}
-            </li>
-          )}
-        </Long>
+        <Long of={warnings}>{(text) => <li key={text}>{text}</li>}</Long>
       </ul>
-      {remedies.has('overwrite') && (
-        <CheckAgain state={state} with={{ overwrites: true }}>
-          Add my changes to theirs
-        </CheckAgain>
-      )}
-      {plans.some(({ notes }) => notes.some(({ isRevertible }) => isRevertible)) && (
-        <CheckAgain state={state} with={{ keepsEdits: false }}>
-          Use the file’s values instead
-        </CheckAgain>
-      )}
-      {remedies.has('remove-missing') && (
-        <CheckAgain state={state} with={{ removesMissing: true }}>
-          Remove what is not in the file
-        </CheckAgain>
-      )}
     </section>
   );
 }

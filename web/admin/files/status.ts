@@ -1,6 +1,7 @@
 /** What the page concludes about an import, before and after it is applied. */
 
 import type { ReviewedPlan } from '../../../insurance/plan-files/review/review-plan.ts';
+import { cmsReason } from '../../../insurance/plan-files/revisions.ts';
 import { count } from '../../../src/lib/count.ts';
 import type { Checked } from '../../ui/worker/check.ts';
 import type { FilesState } from './session.ts';
@@ -25,13 +26,15 @@ export function toTitle({ doing, files, checked, saved, isUndone, error, unconfi
   if (isDone && error !== undefined && !saved.isComplete)
     return `The ${isUndone ? 'undo' : 'import'} was interrupted`;
   if (isDone) return `${count(saved.saved, 'plan')} ${isUndone ? 'undone' : 'saved'}`;
-  if (checked.writes === 0)
+  const held = checked.plans.filter(({ isHeld }) => isHeld).length;
+  if (checked.writes + held === 0)
     return checked.declarations.length === 0 ? 'Nothing would change' : 'No plan would change';
   const verbs = { changed: 'change', new: 'be added', deleted: 'be withdrawn' };
   const parts = Object.entries(verbs).flatMap(([kind, verb]) => {
     const { length } = checked.plans.filter((plan) => plan.kind === kind);
     return length === 0 ? [] : `${count(length, 'plan')} would ${verb}`;
   });
+  if (held > 0) parts.push(`${count(held, 'plan is', 'plans are')} held up`);
   return parts.join(', ');
 }
 
@@ -72,6 +75,16 @@ function describeFindings(plans: readonly ReviewedPlan[], when: 'would be' | 'no
     return number > 0 && `${count(number, 'plan')} ${verb} ${what}.`;
   };
   return join([say(illegal, 'against the law'), say(unusual, 'unusual or incomplete')]);
+}
+
+/** Whether the file's values would replace any edits of stored plans, because it has no revisions to tell them by. */
+export function replacesEdits({ plans, reason }: Checked): boolean {
+  // CMS files are compared with their last import instead.
+  if (reason === cmsReason) return false;
+  return plans.some(
+    ({ hasRevision, kind, notes }) =>
+      !hasRevision && (kind === 'changed' || notes.some(({ remedy }) => remedy === 'overwrite')),
+  );
 }
 
 /** Says why no plan would be written. */

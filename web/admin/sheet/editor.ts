@@ -1,6 +1,7 @@
 /** Everything that the sheet shows, derived from the stored variants and the draft. */
 import { checkChanges } from '../../../insurance/rules/checks/check-changes.ts';
 import { checkPlan } from '../../../insurance/rules/checks/check-plan.ts';
+import { omitGapsWithoutRates } from '../../../insurance/rules/checks/gaps.ts';
 import type { Plan } from '../../../src/plan/types.ts';
 import { listAttributeFields } from './attribute-fields.ts';
 import { type Column, groupAlike, listColumns } from './columns.ts';
@@ -44,6 +45,9 @@ export function evaluate(layout: ReturnType<typeof layOut>, draft: Draft) {
     ...rateGroups.flatMap(({ column, fields }) => fields.map((field) => toCell(field, column))),
   ];
   const jsonOutcome = draft.json && applyJson(draft.json, plans);
+  const checked: ReturnType<typeof omitGapsWithoutRates> = jsonOutcome?.plan
+    ? { findings: checkJson(jsonOutcome.plan, plans) }
+    : omitGapsWithoutRates(checkChanges(changes), changes);
   return {
     ...layout,
     draft,
@@ -55,7 +59,7 @@ export function evaluate(layout: ReturnType<typeof layOut>, draft: Draft) {
     isTouched,
     rateGroups,
     ...(jsonOutcome && { jsonOutcome }),
-    findings: jsonOutcome?.plan ? checkJson(jsonOutcome.plan, plans) : checkChanges(changes),
+    ...checked,
   };
 }
 

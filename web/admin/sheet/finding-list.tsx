@@ -1,4 +1,5 @@
 import { count } from '../../../src/lib/count.ts';
+import { hasInsurance } from '../../site.ts';
 import type { Editor } from './editor.ts';
 import { nameCell } from './edits.ts';
 import { groupFindings, listCellsOf, listRemedies } from './findings.ts';
@@ -7,7 +8,7 @@ const maxShown = 8;
 const sentenceEnd = /(?<=\.) /;
 
 export function FindingList({ editor }: { readonly editor: Editor }) {
-  const { findings, draft, plans, cells, change, show } = editor;
+  const { findings, isUnquoted, draft, plans, cells, change, show } = editor;
   const items = groupFindings(findings, draft, plans);
   return (
     <section class={findings.length > 0 ? 'card side note' : 'card side'} aria-label="Checks">
@@ -52,6 +53,7 @@ export function FindingList({ editor }: { readonly editor: Editor }) {
         })}
         {items.length > maxShown && <li>And {items.length - maxShown} more. Their cells are marked.</li>}
       </ul>
+      {hasInsurance && isUnquoted && <p class="soft">The plan has no rates, so quotes omit it.</p>}
     </section>
   );
 }

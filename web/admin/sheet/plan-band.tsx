@@ -10,6 +10,9 @@ import { askWorker, saveFile } from '../../ui/worker/ask.ts';
 import { mayBeQuoted } from './credits.ts';
 import { findPlanName } from './new-plan.ts';
 
+const withoutRates =
+  'This plan only fits in a workbook with one row per plan, which has no rates. The JSON tab downloads the whole plan.';
+
 export const BackToPlans = () => (
   <Link class="back" to={{ view: '', plan: '', list: 'all' }}>
     ← Back to plans
@@ -34,13 +37,18 @@ export function PlanBand(props: {
   const about = [id, plan.issuer, plan.metalLevel, plan.planType, plan.market, plan.state, plan.planYear];
   const download = async () => {
     const query = `${new URLSearchParams(plans.map((each) => ['objectId', each.objectId]))}`;
-    const { file, left, omission = '' } = await askWorker('download', { query });
-    if (left.length < plans.length) saveFile(file, `${id}.xlsx`);
-    const missing =
-      left.length === 0
-        ? ''
-        : `Not in the workbook: ${left.join(' ')} The JSON tab downloads any plan, and so does “One row per plan” in Plans.`;
-    setFailure(`${missing} ${omission}`.trim());
+    const perBenefit = await askWorker('download', { query });
+    const fits = perBenefit.left.length === 0;
+    const {
+      file,
+      isEmpty,
+      warning = '',
+      omission = '',
+    } = fits ? perBenefit : await askWorker('download', { query, hasRowPerPlan: true });
+    if (isEmpty) return setFailure(warning);
+    saveFile(file, `${id}.xlsx`);
+    const lacksRates = !fits && plans.some(({ premiums }) => premiums?.length);
+    setFailure(lacksRates ? `${withoutRates} ${omission}` : omission);
   };
   return (
     <Band lead={<BackToPlans />} title={title} isName>

@@ -1,6 +1,7 @@
 import { type MarketName, toMarketPath } from '../../../insurance/plan-files/declarations.ts';
 import type { ReviewStore } from '../../../insurance/plan-files/review/review-plan.ts';
 import { Revisions, toPlanPath } from '../../../insurance/plan-files/revisions.ts';
+import { nameSeries, type Series } from '../../../insurance/plan-files/series.ts';
 import { connect, type Planbase, type PlanbaseError } from '../../../packages/planbase-client/index.ts';
 import { outageStatuses } from '../../../packages/planbase-client/retries.ts';
 import { askEachTime, type GetToken } from '../../../packages/planbase-client/tokens.ts';
@@ -105,6 +106,8 @@ export class SinglePlans implements ReviewStore {
   readonly #api: FilesApi;
   readonly #org: string;
   #token: string | undefined;
+  /** What could not be looked up, although the check can go on without it. */
+  readonly warnings: string[] = [];
 
   readonly revisions = new Revisions((path, changeToken) =>
     changeToken === undefined
@@ -157,7 +160,37 @@ export class SinglePlans implements ReviewStore {
     return (await this.#api.get<Schemas['MarketDeclaration']>(path, {}, [400, 404])) ?? {};
   }
 
-  async #list(filters: Readonly<Record<string, string>>): Promise<string[]> {
+  async listSeries(series: readonly Series[]): Promise<string[]> {
+    const found: string[][] = [];
+    try {
+      for (const each of series) found.push(await this.#listOneSeries(each));
+    } catch (error) {
+      if (error instanceof SignedOutError || !(error instanceof ExplainedError)) throw error;
+      this.warnings.push(`Stored plans that the sheet lacks could not be listed. ${error.message}`);
+      return [];
+    }
+    return found.flat();
+  }
+
+  async #listOneSeries(series: Series): Promise<string[]> {
+    const { _org: org = this.#org, planYear, state, issuer, attributes } = series;
+    const filters = { org, planYear: String(planYear), ...(state && { state }), ...(issuer && { issuer }) };
+    // No filter finds the plans that lack a state or an insurer.
+    const isInSeries = (item: Schemas['PlanSummary']) =>
+      nameSeries({ ...item, attributes }) === nameSeries(series);
+    const listFrom = (source: string) =>
+      this.#list({ ...filters, attribute: `source:${source}` }, isInSeries);
+    const source = attributes?.['source'];
+    if (source !== undefined) return await listFrom(source);
+    // A list does not show a plan's source, and this is the only one that Planbase sets.
+    const fromCms = new Set(await listFrom('cms-puf'));
+    return (await this.#list(filters, isInSeries)).filter((objectId) => !fromCms.has(objectId));
+  }
+
+  async #list(
+    filters: Readonly<Record<string, string>>,
+    isWanted = (_item: Schemas['PlanSummary']) => true,
+  ): Promise<string[]> {
     // Lists come from the search index, which may lag. An export's `Change-Token` makes them wait for all writes so far.
     const readToken = async ({ headers }: Response) => headers.get('change-token') ?? '';
     this.#token ??= await this.#api.request('/v1/exports', readToken, { method: 'HEAD' }, []);
@@ -170,7 +203,7 @@ export class SinglePlans implements ReviewStore {
         throw new ExplainedError(
           'Search has not caught up with the stored plans yet. Try again in a few minutes.',
         );
-      objectIds.push(...page.items.map(({ objectId }) => objectId));
+      objectIds.push(...page.items.filter(isWanted).map(({ objectId }) => objectId));
       if (page.cursor === undefined) return objectIds;
       query.set('cursor', page.cursor);
     }

@@ -1,5 +1,9 @@
 import { addSaved } from '../../../insurance/people-files/census/corrections.ts';
-import type { CatalogReview, ColumnChoices } from '../../../insurance/plan-files/catalog/review-types.ts';
+import {
+  type CatalogReview,
+  type ColumnChoices,
+  needsAnswer,
+} from '../../../insurance/plan-files/catalog/review-types.ts';
 import { describeDeclaration } from '../../../insurance/plan-files/declarations.ts';
 import { compareMarkets } from '../../../insurance/plan-files/declare.ts';
 import { openJson } from '../../../insurance/plan-files/json/open-json.ts';
@@ -77,8 +81,10 @@ export async function check(
   const markets = await compareMarkets(stored, withdrawals, declarations);
   const checked = {
     ...review,
+    warnings: [...(review.warnings ?? []), ...stored.warnings],
     writes: writes.length,
-    cells: cells.map(describe),
+    // The page shows only the first cells, and must show those that its button would confirm.
+    cells: cells.toSorted((a, b) => Number(!a.isImplausible) - Number(!b.isImplausible)).map(describe),
     hasImplausible: cells.some(({ isImplausible }) => isImplausible),
     declarations: markets.apply.after.map(describeDeclaration),
     declaresWholeMarket: markets.apply.after.some(({ body }) => body.benchmarkPlans !== undefined),
@@ -91,17 +97,18 @@ export async function check(
 async function open(
   api: FilesApi,
   chosen: readonly File[],
-  { choices, showsColumns }: CheckRules,
+  { choices, showsColumns, org }: CheckRules,
 ): Promise<PlanFiles | undefined> {
   const { withPlans, dropped } = await separateColumnFiles(chosen);
   const [first] = withPlans;
   if (first === undefined) return undefined;
   const saved = dropped.reduce(addSaved, choices?.saved ?? []);
-  const files = await openFiles(withPlans, choices && { ...choices, saved });
+  const findOrg = async () => toOwner(await api.readMe(), org);
+  const files = await openFiles(withPlans, choices && { ...choices, saved, findOrg });
   if (files?.columns !== undefined) {
     const awaitsUser = (showsColumns || dropped.length > 0) && !choices?.isAccepted;
-    if (awaitsUser || files.columns.some(({ isConfirmed }) => !isConfirmed))
-      throw new UnconfirmedError(files.columns);
+    const isOpen = ({ isConfirmed, questions }: CatalogReview) => !isConfirmed || questions.some(needsAnswer);
+    if (awaitsUser || files.columns.some(isOpen)) throw new UnconfirmedError(files.columns);
   }
   return files ?? openJson(first, (value) => api.findFault(value));
 }

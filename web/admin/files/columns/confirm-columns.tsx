@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { addSaved, type Correction, ignore } from '../../../../insurance/people-files/census/corrections.ts';
 import type { ReviewedColumn } from '../../../../insurance/people-files/census/review.ts';
-import type { CatalogReview } from '../../../../insurance/plan-files/catalog/review-types.ts';
+import { type CatalogReview, needsAnswer } from '../../../../insurance/plan-files/catalog/review-types.ts';
 import { count } from '../../../../src/lib/count.ts';
 import { ColumnTable } from '../../../ui/columns/column-table.tsx';
 import { saveFile } from '../../../ui/worker/ask.ts';
@@ -12,6 +12,10 @@ import { Defaults, Questions } from './questions.tsx';
 /** Each column has a menu with over 100 entries, and a sheet may have 2,000 columns. */
 const columnsAtOnce = 200;
 
+/** The source `layout` is a meaning that was saved for similar headers. */
+const lacksSavedColumns = ({ usesSaved, hasOwnHeaders, columns }: CatalogReview): boolean =>
+  !usesSaved && !hasOwnHeaders && columns.every(({ source }) => source !== 'layout');
+
 /** The step before the review of a company's own sheet. */
 export function ConfirmColumns({
   sheets,
@@ -20,7 +24,7 @@ export function ConfirmColumns({
   readonly sheets: readonly CatalogReview[];
   readonly state: FilesState;
 }) {
-  const open = sheets.flatMap(({ questions }) => questions).filter(({ isOptional }) => !isOptional);
+  const open = sheets.flatMap(({ questions }) => questions).filter(needsAnswer);
   const isBusy = doing !== undefined;
   const given = rules.choices?.given ?? [];
   const accept = () => {
@@ -32,6 +36,13 @@ export function ConfirmColumns({
     saveFile(new Blob([JSON.stringify(sheets.reduce(addSaved, []), undefined, 2)]), 'columns.json');
   return (
     <>
+      {sheets.some(lacksSavedColumns) && (
+        <div class="card part">
+          This browser has no saved columns for this sheet. If a colleague has imported it before, drop their{' '}
+          <b>columns.json</b> together with the sheet, so that it is read the same way. They can download that
+          file in this step.
+        </div>
+      )}
       {sheets.map((sheet) => (
         <section key={sheet.file} class="cards plan-columns" aria-label={sheet.file} aria-busy={isBusy}>
           <Summary sheet={sheet} org={rules.org} />
@@ -96,7 +107,7 @@ function Columns({ sheet, given }: { readonly sheet: CatalogReview; readonly giv
   const [shown, setShown] = useState(columnsAtOnce);
   const columns = sheet.columns.slice(0, shown).map((column): ReviewedColumn => {
     const question = sheet.questions.find(
-      ({ headers, isOptional }) => !isOptional && headers.includes(column.header),
+      (each) => needsAnswer(each) && each.headers.includes(column.header),
     );
     // A choice shows at once, while the sheet is still being read with it.
     const chosen = given.find(({ header, value }) => header === column.header && value === undefined);

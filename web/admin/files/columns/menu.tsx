@@ -5,6 +5,9 @@ import { namedServices } from '../../../../insurance/rules/care/service-words.ts
 /** Stands for all custom fields, whose names and types have controls of their own. */
 export const ownField = 'custom';
 
+/** Stands for the plan type that a plan's name contains, as `Alder PPO 500` does. */
+export const typeFromName = 'planType (from name)';
+
 type Entry = readonly [name: string, label: string];
 
 const amounts: readonly Entry[] = [
@@ -21,6 +24,7 @@ export const fieldLabels: ReadonlyMap<string, string> = new Map([
   ['planName', 'Plan name'],
   ['issuer', 'Insurer'],
   ['planType', 'Plan type'],
+  [typeFromName, 'Plan type, from the name'],
   ['planYear', 'Plan year'],
   ['validFrom', 'Effective date'],
   ['validTo', 'End date'],

@@ -9,10 +9,10 @@ export function Questions({ of: { questions } }: { readonly of: CatalogReview })
   return (
     <div class="card part note">
       <h2>Questions</h2>
-      {questions.map(({ text, answers, defaultFor, isOptional }) => (
+      {questions.map(({ text, answers, defaultFor, isOptional, isAwaited }) => (
         <fieldset key={text}>
           <legend>
-            {text} {isOptional && <small>Optional</small>}
+            {text} {isOptional && !isAwaited && <small>Optional</small>}
           </legend>
           <div class="row">
             {defaultFor !== undefined && <Default name={defaultFor} text="" />}
@@ -21,7 +21,9 @@ export function Questions({ of: { questions } }: { readonly of: CatalogReview })
                 {label}
               </button>
             ))}
-            {defaultFor === undefined && answers.length === 0 && <small>Choose under “Read as” below.</small>}
+            {defaultFor === undefined && answers.length === 0 && !isAwaited && (
+              <small>Choose under “Read as” below.</small>
+            )}
           </div>
         </fieldset>
       ))}

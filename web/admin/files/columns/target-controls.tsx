@@ -2,7 +2,7 @@ import { findColumn, parseCustomHeader } from '../../../../insurance/plan-files/
 import { customTypeNames } from '../../../../insurance/plan-files/catalog/custom-cells.ts';
 import { shares, type Target, terms } from '../../../../insurance/plan-files/catalog/meanings.ts';
 import { toFieldName } from '../../../../insurance/plan-files/field-name.ts';
-import { Menu, ownField } from './menu.tsx';
+import { Menu, ownField, typeFromName } from './menu.tsx';
 import { TextInput } from './text-input.tsx';
 
 interface Props {
@@ -28,14 +28,16 @@ export function TargetControls(props: Props) {
   const { header, subject, target, onChange } = props;
   const { half } = target;
   const custom = parseCustomHeader(target.name);
+  const listedName = target.isFromName ? typeFromName : target.name;
   const setCustom = (name: string, type: string) => onChange({ name: `custom ${name} (${type})`, half });
   const choose = (name: string) => {
     if (name === ownField) setCustom(toFieldName(subject), 'text');
-    else onChange(isPrice(name) ? { ...target, name } : { name, half });
+    else if (name === typeFromName) onChange({ name: 'planType', half, isFromName: true });
+    else onChange(isPrice(name) && isPrice(target.name) ? { ...target, name } : { name, half });
   };
   return (
     <>
-      <Menu label={`Read ${subject} as`} value={custom ? ownField : target.name} onChange={choose} />
+      <Menu label={`Read ${subject} as`} value={custom ? ownField : listedName} onChange={choose} />
       {custom && (
         <>
           <TextInput

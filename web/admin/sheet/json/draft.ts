@@ -2,6 +2,7 @@
 import { dropOutdatedTexts } from '../../../../insurance/rules/care/outdated-texts.ts';
 import { checkChanges } from '../../../../insurance/rules/checks/check-changes.ts';
 import type { EditFinding } from '../../../../insurance/rules/checks/finding.ts';
+import { omitGapsWithoutRates } from '../../../../insurance/rules/checks/gaps.ts';
 import { type Conflict, mergePlans } from '../../../../src/plan/document/merge.ts';
 import type { Plan } from '../../../../src/plan/types.ts';
 import { type Mistake, readText, toText } from './text.ts';
@@ -56,6 +57,6 @@ export function checkJson(edited: Plan, plans: readonly Plan[]): EditFinding[] {
     before,
     after: before.objectId === edited.objectId ? edited : before,
   }));
-  const findings = ifValid(() => checkChanges(changes)) ?? [];
+  const findings = ifValid(() => omitGapsWithoutRates(checkChanges(changes), changes).findings) ?? [];
   return findings.map(({ code, severity, text }) => ({ code, severity, text, objectIds: [] }));
 }

@@ -1,0 +1,25 @@
+import { expect, test } from 'bun:test';
+import { groupReasons } from './reasons.ts';
+
+const changed = { text: 'kept, because someone else has changed it', remedy: 'overwrite' };
+const blank = { text: 'keeps what is not in the file: issuer', remedy: 'remove-missing' };
+
+test('each reason is given once, with its button, and blank cells come last', () => {
+  const plans = [[blank], [changed], [], [changed]].map((notes) => ({ notes, isHeld: true }));
+  const groups = groupReasons(plans).map(({ button, reasons }) => ({
+    rules: button?.rules,
+    reasons: reasons.map(({ text, cases }) => `${cases.length}: ${text}`),
+  }));
+  expect(groups).toEqual([
+    { rules: { overwrites: true }, reasons: [`2: ${changed.text}`] },
+    { rules: undefined, reasons: ['1: not imported, because a cell is missing or cannot be used'] },
+    { rules: { removesMissing: true }, reasons: [`1: ${blank.text}`] },
+  ]);
+});
+
+test('the button promises a merge only if all of its plans have a revision', () => {
+  const findLabel = (...revisions: boolean[]) =>
+    groupReasons(revisions.map((hasRevision) => ({ hasRevision, notes: [changed] })))[0].button.label;
+  expect(findLabel(true, true)).toBe('Add my changes to theirs');
+  expect(findLabel(true, false)).toBe('Replace their values with the file’s');
+});
