@@ -9,18 +9,10 @@ import { InVariants, PlanLink } from './plan-parts.tsx';
 import type { FilesState } from './session.ts';
 import { isIllegal } from './status.ts';
 
-export function Checks({
-  plans,
-  hasWarnings,
-}: {
-  readonly plans: readonly ReviewedPlan[];
-  /** Whether another part of the page has something to check. */
-  readonly hasWarnings?: boolean;
-}) {
+export function Checks({ plans }: { readonly plans: readonly ReviewedPlan[] }) {
   const found = plans
     .filter(({ findings }) => findings.length > 0)
     .sort((a, b) => Number(isIllegal(b)) - Number(isIllegal(a)));
-  if (found.length === 0 && hasWarnings) return null;
   if (found.length === 0)
     return (
       <section class="card part side" aria-labelledby="checks">

@@ -18,6 +18,9 @@ export function Review({ checked, state }: { readonly checked: Checked; readonly
   const written = plans.filter(({ writes }) => writes > 0);
   const warnings = [...(replacesEdits(checked) ? [editsAreReplaced] : []), ...(checked.warnings ?? [])];
   const notes = [...describeUnquoted(written), ...checked.notes];
+  // "Nothing to check" would contradict a warning or an unreadable cell.
+  const showsChecks =
+    warnings.length + cells.length === 0 || written.some(({ findings }) => findings.length > 0);
   const hasEffect = checked.writes + declarations.length > 0;
   if (checked.refusal !== undefined) return <Refusal text={checked.refusal} state={state} />;
   return (
@@ -31,9 +34,7 @@ export function Review({ checked, state }: { readonly checked: Checked; readonly
           {(checked.hasRates || declarations.length > 0) && !state.isUndone && (
             <Credits checked={checked} state={state} />
           )}
-          {written.length > 0 && !state.isUndone && (
-            <Checks plans={written} hasWarnings={warnings.length + cells.length > 0} />
-          )}
+          {written.length > 0 && showsChecks && !state.isUndone && <Checks plans={written} />}
           <section class="card part" aria-labelledby="what">
             <h2 id="what">{state.saved === undefined ? 'What would change' : 'What the file changes'}</h2>
             {written.length === 0 && <p>{explainNoChange(checked, state)}</p>}
