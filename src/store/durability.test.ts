@@ -1,5 +1,5 @@
 import { expect, test } from 'bun:test';
-import { describeReliance, listWarnings, unknownDurability } from './durability.ts';
+import { describeReliance, listRisks, listWarnings, unknownDurability } from './durability.ts';
 import { toService } from './managed-service.ts';
 
 const replicas = { required: 1, known: 1, backlogBytes: 2 ** 28, hasMinimum: false };
@@ -24,3 +24,18 @@ test.each([
     expect(listWarnings(durability)).toEqual(warnings);
   },
 );
+
+test('each risk has the settings that end it, even if its text does not spell them out', () => {
+  const durability = {
+    isAppendOnly: true,
+    fsync: undefined,
+    hasMemoryLimit: false,
+    replicas: { ...replicas, backlogBytes: 1, hasMinimum: true },
+  };
+  expect(listRisks(durability).flatMap(({ settings }) => settings)).toEqual([
+    ['appendfsync', 'always'],
+    ['maxmemory'],
+    ['repl-backlog-size', '256mb'],
+    ['min-replicas-to-write', '0'],
+  ]);
+});

@@ -58,10 +58,30 @@ export async function requireDurable(store: Store): Promise<void> {
   if (refused !== undefined) throw new Error(refused);
 }
 
-/** Returns why processes must not work with such a Redis; undefined if they may. */
-export function describeRefusal({ evictionPolicy }: Durability): string | undefined {
+/** A way in which Redis may lose data. */
+export interface Risk {
+  /** What can happen, and the remedy. */
+  readonly text: string;
+  /** The Redis settings that end the risk, if any do. `maxmemory` has no value, because that depends on the machine. */
+  readonly settings: readonly Setting[];
+}
+
+type Setting = readonly [name: string, value: string] | readonly [name: 'maxmemory'];
+
+const toRisk = (danger: string, ...settings: Setting[]): Risk => ({
+  text: `${danger} Set ${settings.map((setting) => setting.join(' ')).join(' and ')}.`,
+  settings,
+});
+
+export function findEvictionRisk({ evictionPolicy }: Durability): Risk | undefined {
   if (evictionPolicy === 'noeviction') return undefined;
-  return `Redis evicts keys when its memory is full (maxmemory-policy ${evictionPolicy}), so plans would be lost. Set maxmemory-policy noeviction.`;
+  const danger = `Redis evicts keys when its memory is full (maxmemory-policy ${evictionPolicy}), so plans would be lost.`;
+  return toRisk(danger, ['maxmemory-policy', 'noeviction']);
+}
+
+/** Returns why processes must not work with such a Redis; undefined if they may. */
+export function describeRefusal(durability: Durability): string | undefined {
+  return findEvictionRisk(durability)?.text;
 }
 
 /** Returns what Planbase relies on without being able to check it; undefined if it relies on no service. */
@@ -80,28 +100,36 @@ export const ignoredReplicas =
 
 /** Returns how acknowledged writes may be lost, with the remedy. */
 export function listWarnings(durability: Durability): string[] {
-  const warnings = listStorageWarnings(durability);
-  if (!durability.hasMemoryLimit)
-    warnings.push(
-      'Redis has no memory limit, so it accepts writes until its machine runs out of memory and kills it. Set maxmemory.',
-    );
-  if (durability.replicas !== undefined) warnings.push(...listReplicaSettings(durability.replicas));
-  return warnings;
+  return listRisks(durability).map(({ text }) => text);
+}
+
+/** Returns the risks despite which processes work with this Redis. */
+export function listRisks(durability: Durability): Risk[] {
+  const risks = listStorageRisks(durability);
+  if (!durability.hasMemoryLimit) {
+    const danger =
+      'Redis has no memory limit, so it accepts writes until its machine runs out of memory and kills it.';
+    risks.push(toRisk(danger, ['maxmemory']));
+  }
+  if (durability.replicas !== undefined) risks.push(...listReplicaRisks(durability.replicas));
+  return risks;
 }
 
 const minBacklogBytes = 67_108_864;
 
-function listReplicaSettings({ known, backlogBytes, hasMinimum }: ReplicaState): string[] {
-  const warnings: string[] = [];
-  if (known > 0 && backlogBytes < minBacklogBytes)
-    warnings.push(
-      'After a failover, the Redis replicas need a full resync, because their backlog is small. On all servers: Set repl-backlog-size 256mb.',
-    );
-  if (hasMinimum)
-    warnings.push(
-      'min-replicas-to-write stops writes and indexing while a replica is missing, and is not needed: Planbase waits for the replicas itself. Set min-replicas-to-write 0.',
-    );
-  return warnings;
+function listReplicaRisks({ known, backlogBytes, hasMinimum }: ReplicaState): Risk[] {
+  const risks: Risk[] = [];
+  if (known > 0 && backlogBytes < minBacklogBytes) {
+    const danger =
+      'After a failover, the Redis replicas need a full resync, because their backlog is small. On all servers:';
+    risks.push(toRisk(danger, ['repl-backlog-size', '256mb']));
+  }
+  if (hasMinimum) {
+    const danger =
+      'min-replicas-to-write stops writes and indexing while a replica is missing, and is not needed: Planbase waits for the replicas itself.';
+    risks.push(toRisk(danger, ['min-replicas-to-write', '0']));
+  }
+  return risks;
 }
 
 /** Returns what is wrong with the replicas, with the remedy. No setting is the cause. */
@@ -115,36 +143,33 @@ export function listMissingReplicas({ replicas }: Durability): string[] {
   ];
 }
 
-function listStorageWarnings(durability: Durability): string[] {
+function listStorageRisks(durability: Durability): Risk[] {
   if (describeReliance(durability) !== undefined) return [];
-  if (durability.service === 'ElastiCache') return [unknownDurability];
+  if (durability.service === 'ElastiCache') return [{ text: unknownDurability, settings: [] }];
   const isIgnoring = durability.isCluster && durability.replicas === undefined;
-  return [...listFsyncWarnings(durability), ...(isIgnoring ? [ignoredReplicas] : [])];
+  return [...listFsyncRisks(durability), ...(isIgnoring ? [{ text: ignoredReplicas, settings: [] }] : [])];
 }
 
-function listFsyncWarnings({ isAppendOnly, fsync, pausesFsync }: Durability): string[] {
+function listFsyncRisks({ isAppendOnly, fsync, pausesFsync }: Durability): Risk[] {
+  const syncAlways: Setting = ['appendfsync', 'always'];
   if (!isAppendOnly) {
-    return [
-      'Redis has no append-only file, so a restart loses acknowledged writes. Set appendonly yes and appendfsync always.',
-    ];
+    const danger = 'Redis has no append-only file, so a restart loses acknowledged writes.';
+    return [toRisk(danger, ['appendonly', 'yes'], syncAlways)];
   }
-  switch (fsync) {
-    case 'always':
-      if (!pausesFsync) return [];
-      return [
-        'Redis does not sync its append-only file during a rewrite, so a machine crash loses acknowledged writes. Set no-appendfsync-on-rewrite no.',
-      ];
-    case 'everysec':
-      return [
-        'Redis syncs its append-only file once a second, so a machine crash loses up to two seconds of acknowledged writes. Set appendfsync always.',
-      ];
-    case undefined:
-      return ['appendfsync is unknown, because Redis refuses CONFIG GET. Make sure it is set to always.'];
-    default:
-      return [
-        `Redis does not sync its append-only file (appendfsync ${fsync}), so a machine crash loses acknowledged writes. Set appendfsync always.`,
-      ];
+  if (fsync === undefined) {
+    const text = 'appendfsync is unknown, because Redis refuses CONFIG GET. Make sure it is set to always.';
+    return [{ text, settings: [syncAlways] }];
   }
+  if (fsync === 'always') {
+    const danger =
+      'Redis does not sync its append-only file during a rewrite, so a machine crash loses acknowledged writes.';
+    return pausesFsync ? [toRisk(danger, ['no-appendfsync-on-rewrite', 'no'])] : [];
+  }
+  const danger =
+    fsync === 'everysec'
+      ? 'Redis syncs its append-only file once a second, so a machine crash loses up to two seconds of acknowledged writes.'
+      : `Redis does not sync its append-only file (appendfsync ${fsync}), so a machine crash loses acknowledged writes.`;
+  return [toRisk(danger, syncAlways)];
 }
 
 async function readReplicaState({ redis }: Store): Promise<ReplicaState | undefined> {

@@ -2,11 +2,11 @@ import { clockWarnings, measureClock } from '../../store/clock.ts';
 import type { Store } from '../../store/connection.ts';
 import {
   checkDurability,
-  describeRefusal,
   describeReliance,
+  findEvictionRisk,
   ignoredReplicas,
   listMissingReplicas,
-  listWarnings,
+  listRisks,
   unknownDurability,
 } from '../../store/durability.ts';
 import { memoryWarnings, readMemory } from '../../store/memory.ts';
@@ -14,7 +14,7 @@ import { settingWarnings } from '../../store/shared-settings.ts';
 import { type Finding, isAtLeast, type Note } from './finding.ts';
 
 const minVersion = [7, 0] as const;
-/** The warnings that no setting of Redis ends. */
+/** Fixes for warnings that `CONFIG SET` cannot resolve. */
 const otherFixes = new Map([
   [unknownDurability, 'aws elasticache describe-replication-groups    # EffectiveDurability must be sync'],
   [ignoredReplicas, 'Remove REDIS_REPLICAS from the environment of all processes, then restart them.'],
@@ -36,10 +36,12 @@ export async function checkRedis(store: Store, url: string): Promise<(Finding | 
   const version = await readInfo(store, 'server', 'redis_version');
   if (!isAtLeast(version, minVersion))
     add(`Redis is ${version}, which does not support Redis Functions.`, 'Install Redis 7.0 or newer.');
-  const refused = describeRefusal(durability);
   const machineBytes = Number(await readInfo(store, 'memory', 'total_system_memory'));
-  for (const problem of [...(refused === undefined ? [] : [refused]), ...listWarnings(durability)])
-    add(problem, otherFixes.get(problem) ?? setting(listSettings(problem, machineBytes)));
+  const halfOfMemory = `${Math.floor(machineBytes / 2 / 1_048_576)}mb`;
+  for (const { text, settings } of [findEvictionRisk(durability) ?? [], listRisks(durability)].flat()) {
+    const pairs = settings.map(([name, value = halfOfMemory]) => `${name} ${value}`);
+    add(text, otherFixes.get(text) ?? setting(pairs.join(' ')));
+  }
   const note = describeReliance(durability);
   if (note !== undefined) findings.push({ part: 'redis', note });
   for (const problem of listMissingReplicas(durability)) add(problem, `${cli} INFO replication`);
@@ -61,14 +63,6 @@ export async function checkRedis(store: Store, url: string): Promise<(Finding | 
 async function readInfo({ redis }: Store, section: string, name: string): Promise<string> {
   const line = (await redis.info(section)).split('\r\n').find((each) => each.startsWith(`${name}:`));
   return line?.slice(name.length + 1) ?? '0';
-}
-
-/** Warnings end with the settings that they recommend. `maxmemory` has no value, because it depends on the machine. */
-function listSettings(warning: string, machineBytes: number): string {
-  const from = warning.lastIndexOf('Set ');
-  const settings = from === -1 ? ['appendfsync always'] : warning.slice(from + 4, -1).split(' and ');
-  const half = `maxmemory ${Math.floor(machineBytes / 2 / 1_048_576)}mb`;
-  return settings.map((each) => (each === 'maxmemory' ? half : each)).join(' ');
 }
 
 /** Returns redis-cli with the options for this Redis. It asks for the password. */
