@@ -8,6 +8,7 @@ import {
   type TransportRequestOptions,
   type TransportRequestParams,
 } from '@elastic/elasticsearch';
+import type { Fallback } from '../metrics/fallbacks.ts';
 import { Names } from '../names.ts';
 import { explainDenial } from './access-errors.ts';
 import { CountCache } from './count-cache.ts';
@@ -78,6 +79,8 @@ export class Search extends Client {
   checksKinds = false;
   /** Returns the hosts and ports of the nodes that have the live generation. The API asks `ShardHolders`. */
   listShardHosts?: () => readonly string[];
+  /** Counts one use of a fallback. The API sets it to report a metric. */
+  countFallback: (fallback: Fallback) => void = () => {};
   /** Only the API has one. */
   budget: SearchBudget | undefined;
   /** Those of the live generation; `sendSearch` updates it. */

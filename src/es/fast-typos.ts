@@ -3,31 +3,13 @@
  * `constant_score_boolean` builds them once, and has the same hits and scores. But it makes a clause of each similar word
  * in the dictionary, which all organizations share. So it may need much more memory, or exceed the limit on clauses.
  */
-import { errors, type estypes } from '@elastic/elasticsearch';
-import type { Query, Search } from './client.ts';
+import type { estypes } from '@elastic/elasticsearch';
+import type { Query } from './client.ts';
 import { expandingRewrite } from './cost/query-cost.ts';
 import { measureSearch } from './cost/search-cost.ts';
-import { type Searcher, sendSearch, toReservedBytes } from './cost/send-search.ts';
+import { toReservedBytes } from './cost/send-search.ts';
 import { hasInnerHits } from './kinds.ts';
 import { mapLeaves, mapValues } from './map-leaves.ts';
-
-/** Like `sendSearch`, but first tries the faster form of typos. */
-export async function sendWithFastTypos<Source>(
-  search: Search,
-  request: estypes.SearchRequest,
-  searcher: Searcher,
-): Promise<estypes.SearchResponse<Source>> {
-  const fast = toFastTypos(request, search.shards, search.budget?.maxBytes);
-  if (fast === undefined) return sendSearch(search, request, searcher);
-  // Other organizations' words may be the cause of any failure, so only that of the usual form is reported.
-  try {
-    const answer = await sendSearch<Source>(search, fast, searcher);
-    if (answer._shards.failed === 0 && !answer.timed_out) return answer;
-  } catch (error) {
-    if (!(error instanceof errors.ResponseError)) throw error;
-  }
-  return sendSearch(search, request, searcher);
-}
 
 /**
  * Returns the faster form of a search with typos, if even its worst case needs no more of the budget than the search

@@ -4,7 +4,10 @@ import { joinField } from './generated/mapping.ts';
 import { tree } from './generated/tree.ts';
 import { mapSearchErrors } from './search-errors.ts';
 
-/** For each release that has added fields to the index, the clause that matches the plans which have them. */
+/**
+ * For each release that has added fields to the index, the clause that matches the plans which have them. A new field
+ * needs a new marker. `indexed-fields.test.ts` lists the fields of each.
+ */
 const markers = {
   /** 1.3.0: the join tokens. */
   tokens: { term: { joinTokens: tree.relation } },
@@ -18,12 +21,10 @@ const markers = {
 
 export type FieldGroup = keyof typeof markers;
 
-/** The fields of each group that a search needs, as it names them. */
-type UsedFields = { readonly [Group in FieldGroup]?: ReadonlySet<string> };
-type Bounds = { readonly timeoutMs: number; readonly signal: AbortSignal };
+export type CountBounds = { readonly timeoutMs: number; readonly signal: AbortSignal };
 
 // These are the keys of a constant.
-const groups = Object.keys(markers) as FieldGroup[];
+export const fieldGroups = Object.keys(markers) as FieldGroup[];
 const countEveryMs = 5_000;
 
 /** Matches the plans that lack a group of fields, because an earlier version has indexed them. */
@@ -70,9 +71,9 @@ export class IndexedFields {
   }
 
   /** For fields that change a result, which must not depend on when a process last counted. Throws `Failure('unavailable')`. */
-  async hasNow(group: FieldGroup, bounds: Bounds): Promise<boolean> {
+  async hasNow(group: FieldGroup, bounds: CountBounds): Promise<boolean> {
     try {
-      return this.#isKnown(group) || !(await this.#findLacking(bounds)).includes(group);
+      return (await this.listLacking([group], bounds)).length === 0;
     } catch (error) {
       // Until the rebuild ends, the count must not fail a search that an earlier version would answer.
       if (error instanceof Failure && this.#lastLacking.includes(group)) return false;
@@ -80,34 +81,17 @@ export class IndexedFields {
     }
   }
 
-  /**
-   * Call this after a read that has relied on a group, because a rollback may have switched to an earlier version's
-   * index in between. It counts nothing unless a rebuild is running or the index is empty. Throws `Failure('unavailable')`.
-   */
-  async confirm(group: FieldGroup, bounds: Bounds): Promise<void> {
-    if (await this.hasNow(group, bounds)) return;
-    throw new Failure('unavailable', 'The search index has just been replaced. Retry.', { retryAfterS: 1 });
-  }
-
-  /**
-   * Throws `Failure('unavailable')` if some plan lacks fields that a search needs. Pass the search's `Compilation`.
-   * After the search, call this again, or `confirm`.
-   */
-  async require(used: UsedFields, bounds: Bounds): Promise<void> {
-    if (groups.every((group) => !used[group]?.size || this.#isKnown(group))) return;
-    const names = new Set((await this.#findLacking(bounds)).flatMap((group) => [...(used[group] ?? [])]));
-    if (names.size === 0) return;
-    const detail =
-      `The search index lacks ${[...names].join(', ')} for this search, because an earlier version of Planbase ` +
-      'filled it. Retry after an operator has rebuilt the index.';
-    throw new Failure('unavailable', detail, { retryAfterS: 30, reason: 'index of another version' });
+  /** Returns those of the groups that some plan lacks. Counts only if that is not known. Throws `Failure('unavailable')`. */
+  async listLacking(groups: readonly FieldGroup[], bounds: CountBounds): Promise<FieldGroup[]> {
+    if (groups.every((group) => this.#isKnown(group))) return [];
+    return (await this.#findLacking(bounds)).filter((group) => groups.includes(group));
   }
 
   #isKnown(group: FieldGroup): boolean {
     return this.#counted?.lacking.includes(group) === false && this.#counted.epoch === this.readEpoch();
   }
 
-  async #findLacking({ timeoutMs, signal }: Bounds): Promise<FieldGroup[]> {
+  async #findLacking({ timeoutMs, signal }: CountBounds): Promise<FieldGroup[]> {
     const epoch = this.readEpoch();
     const query = { term: { [joinField]: tree.relation } };
     const aggs = { plans: { filters: { filters: { all: query, ...markers } } } };
@@ -118,7 +102,7 @@ export class IndexedFields {
     );
     if (timed_out) throw new Failure('unavailable', 'The search took too long. Try again.');
     const count = (name: string) => aggregations?.plans.buckets[name]?.doc_count ?? 0;
-    const lacking = groups.filter((group) => count(group) < count('all'));
+    const lacking = fieldGroups.filter((group) => count(group) < count('all'));
     // An empty index proves nothing, because an earlier version may be about to fill it.
     this.#counted = epoch === undefined || count('all') === 0 ? undefined : { epoch, lacking };
     this.#lastLacking = lacking;

@@ -4,8 +4,11 @@ import { sendCached } from './request-cache.ts';
 
 const complete = { _shards: {} };
 const failShard = async (type) => ({ _shards: { failures: [{ reason: { type } }] } });
-const failSearch = async (type) => {
-  throw new errors.ResponseError({ statusCode: 400, body: { error: { root_cause: [{ type }] } } });
+const failSearch = async (...types) => {
+  throw new errors.ResponseError({
+    statusCode: 400,
+    body: { error: { root_cause: types.map((type) => ({ type })) } },
+  });
 };
 
 test.each([
@@ -13,11 +16,16 @@ test.each([
   ['all shards', failSearch],
 ])("a search that shares another one's cancellation on %s is repeated without the cache", async (_, fail) => {
   const send = async ({ request_cache }) => (request_cache ? fail('task_cancelled_exception') : complete);
-  expect(await sendCached({}, send)).toBe(complete);
+  const countFallback = mock();
+  expect(await sendCached({ countFallback }, {}, send)).toBe(complete);
+  expect(countFallback.mock.calls).toEqual([['no-request-cache']]);
 });
 
-test('a search that fails for another reason is not repeated', async () => {
-  const send = mock(() => failSearch('circuit_breaking_exception'));
-  await expect(sendCached({}, send)).rejects.toBeInstanceOf(errors.ResponseError);
+test.each([
+  ['a circuit breaker', ['circuit_breaking_exception']],
+  ['a full queue', ['task_cancelled_exception', 'es_rejected_execution_exception']],
+])('a search that fails because of %s is not repeated', async (_, types) => {
+  const send = mock(() => failSearch(...types));
+  await expect(sendCached({ countFallback() {} }, {}, send)).rejects.toBeInstanceOf(errors.ResponseError);
   expect(send).toHaveBeenCalledTimes(1);
 });

@@ -1,7 +1,10 @@
 import { errors, type estypes } from '@elastic/elasticsearch';
+import type { Search } from './client.ts';
+import { hasFullQueue } from './search-errors.ts';
 
-const mentionsCancellation = (failures: unknown) =>
-  JSON.stringify(failures ?? '').includes('"type":"task_cancelled_exception"');
+/** A search that a full queue has rejected on one shard may be canceled on the others. It must not be sent again. */
+const isOnlyCanceled = (failures: unknown) =>
+  JSON.stringify(failures ?? '').includes('"type":"task_cancelled_exception"') && !hasFullQueue(failures);
 
 /**
  * Sends a search so that each shard keeps its result until the next refresh. By default, Elasticsearch does that only for
@@ -11,15 +14,17 @@ const mentionsCancellation = (failures: unknown) =>
  * as canceled, too (elastic/elasticsearch#157302, seen in 7.17 and 9.5.1). They are then sent again without the cache.
  */
 export async function sendCached<Answer extends estypes.SearchResponse>(
+  { countFallback }: Pick<Search, 'countFallback'>,
   request: estypes.SearchRequest,
   send: (request: estypes.SearchRequest) => Promise<Answer>,
 ): Promise<Answer> {
   if (request.pit !== undefined) return send(request);
   try {
     const answer = await send({ ...request, request_cache: true });
-    if (!mentionsCancellation(answer._shards.failures)) return answer;
+    if (!isOnlyCanceled(answer._shards.failures)) return answer;
   } catch (error) {
-    if (!(error instanceof errors.ResponseError && mentionsCancellation(error.body))) throw error;
+    if (!(error instanceof errors.ResponseError && isOnlyCanceled(error.body))) throw error;
   }
+  countFallback('no-request-cache');
   return send({ ...request, request_cache: false });
 }

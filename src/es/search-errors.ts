@@ -6,6 +6,13 @@ import { IndexNotFoundError, missingIndex } from './index-not-found.ts';
 
 /** Converts errors of Elasticsearch into failures for callers, here and nowhere else. */
 
+/** A search needs too much memory, too many clauses, or too complex a pattern. A simpler form of it may succeed. */
+export class TooCostlyError extends Failure {
+  constructor(detail: string, options?: ErrorOptions) {
+    super('malformed-parameter', detail, options);
+  }
+}
+
 /** Errors below status 500 that end by themselves, or that Planbase repairs. */
 const temporary = new Set([missingIndex, 'search_context_missing_exception']);
 
@@ -43,14 +50,15 @@ function asFailure(error: unknown): unknown {
   if (!(error instanceof errors.ElasticsearchClientError)) return error;
   if (!(error instanceof errors.ResponseError)) return unavailable(error.name, error);
   const { statusCode = 500 } = error;
+  if (hasFullQueue(error.body)) return queueIsFull(error);
   if (hasTooManyClauses(error.body)) {
     const detail =
       'The text has too many combinations of hyphenated words. Write them with spaces, or use fewer words.';
-    return new Failure('malformed-parameter', detail, { cause: error });
+    return new TooCostlyError(detail, { cause: error });
   }
   if (isTooComplex(error.body)) {
     const detail = 'A wildcard or fuzzy text is too complex. Shorten it, or use fewer of * and ?.';
-    return new Failure('malformed-parameter', detail, { cause: error });
+    return new TooCostlyError(detail, { cause: error });
   }
   const type = readType(error.body);
   // An answer without a type comes from a proxy, not from Elasticsearch.
@@ -74,6 +82,17 @@ function unavailable(type: string, cause: unknown): Failure {
 }
 
 const toTypeReason = (type: string) => `elasticsearch: ${type}`;
+
+const rejectedExecution = 'es_rejected_execution_exception';
+
+/**
+ * Whether an error's body, or a list of shard failures, says that a node's search queue is full. The status does not tell:
+ * a circuit breaker also causes 429, and a full queue can cause 503 (elastic/elasticsearch#38586).
+ */
+export const hasFullQueue = (body: unknown) =>
+  JSON.stringify(body ?? '').includes(`"type":"${rejectedExecution}"`);
+
+export const queueIsFull = (cause?: unknown): Failure => unavailable(rejectedExecution, cause);
 
 /**
  * A phrase with `slop` becomes one clause for each spelling of its hyphenated words. The error is a nested cause, and is

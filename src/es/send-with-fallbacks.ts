@@ -1,45 +1,82 @@
 import { errors, type estypes } from '@elastic/elasticsearch';
 import { readOwnerKind } from '../limits/shared-limit.ts';
+import type { Fallback } from '../metrics/fallbacks.ts';
 import type { Search } from './client.ts';
-import { type Searcher, TooCostlyError } from './cost/send-search.ts';
-import { sendWithFastTypos } from './fast-typos.ts';
+import { type Searcher, sendSearch } from './cost/send-search.ts';
+import { toFastTypos } from './fast-typos.ts';
 import { requireCallersFilter } from './guards/require-filter.ts';
 import { requireKnownOptions } from './guards/require-known.ts';
 import type { FieldGroup } from './indexed-fields.ts';
 import { rewriteJoins } from './joins/rewrite.ts';
 import { useCopies } from './joins/use-copies.ts';
-import { hasTooManyClauses } from './search-errors.ts';
+import { hasFullQueue, hasTooManyClauses, queueIsFull, TooCostlyError } from './search-errors.ts';
 import { addWordForms } from './word-forms/add-forms.ts';
 
+interface Attempt {
+  /** The attempt's name in the metric. The first attempt is no fallback. */
+  readonly fallback?: Fallback;
+  readonly request: estypes.SearchRequest;
+  /** The same request with the faster form of typos, which is then sent in its place. */
+  readonly withFastTypos?: estypes.SearchRequest | undefined;
+}
+
 /**
- * Like `sendSearch`, but texts also match in their other forms, and with as few joins as possible. Both can take a search
- * beyond its memory budget or Elasticsearch's limit on clauses. It is then sent with its joins, and if that fails too,
- * also without the other forms.
+ * Yields the forms of a search in the order in which they are tried. The first has three improvements: words also match
+ * in their other forms, most joins are replaced, and typos are matched faster. Each of those can make a search too large.
+ * The word forms are given up last, because only they change the hits.
+ */
+function* listAttempts(
+  { shards, budget }: Search,
+  compiled: estypes.SearchRequest,
+  has: (group: FieldGroup) => boolean,
+): Generator<Attempt> {
+  const withWordForms = addWordForms(compiled);
+  const rewritten = avoidJoins(withWordForms, has);
+  yield { request: rewritten, withFastTypos: toFastTypos(rewritten, shards, budget?.maxBytes) };
+  yield { fallback: 'usual-typos', request: rewritten };
+  yield { fallback: 'original-joins', request: withWordForms };
+  yield { fallback: 'no-word-forms', request: avoidJoins(compiled, has) };
+  yield { fallback: 'as-compiled', request: compiled };
+}
+
+/**
+ * Like `sendSearch`, but returns the answer to the first of `listAttempts` that succeeds. It never sends the same request
+ * twice, and stops if Elasticsearch's queue is full, because another attempt would add to the overload.
  *
  * @param has tells whether all plans that the search reads have certain fields; only asked if they would help
  */
 export async function sendWithFallbacks<Source>(
   search: Search,
-  request: estypes.SearchRequest,
+  compiled: estypes.SearchRequest,
   searcher: Searcher,
   has = (group: FieldGroup) => search.fields.has(group),
 ): Promise<estypes.SearchResponse<Source>> {
-  const refused: estypes.SearchRequest[] = [];
-  let refusal: unknown;
-  for (const worded of [addWordForms(request), request]) {
-    for (const version of [avoidJoins(worded, has), worded]) {
-      if (refused.some((each) => Bun.deepEquals(each, version))) continue;
-      if (search.checksKinds) requireIsolation(search, version, searcher);
-      try {
-        return await sendWithFastTypos<Source>(search, version, searcher);
-      } catch (error) {
-        if (!isTooLarge(error) || searcher.signal.aborted) throw error;
-        refused.push(version);
-        refusal = error;
-      }
+  const tried: estypes.SearchRequest[] = [];
+  let lastError: unknown;
+  for (const { fallback, request, withFastTypos } of listAttempts(search, compiled, has)) {
+    const sent = withFastTypos ?? request;
+    if (tried.some((each) => Bun.deepEquals(each, sent))) continue;
+    tried.push(sent);
+    if (fallback !== undefined) search.countFallback(fallback);
+    if (search.checksKinds) requireIsolation(search, request, searcher);
+    // Other organizations' words may be the cause of any failure with fast typos, so the caller must not see it.
+    const hidesFailure = withFastTypos !== undefined;
+    try {
+      const answer = await sendSearch<Source>(search, sent, searcher);
+      if (!hidesFailure || (answer._shards.failed === 0 && !answer.timed_out)) return answer;
+      if (hasFullQueue(answer._shards.failures)) throw queueIsFull();
+    } catch (error) {
+      if (searcher.signal.aborted || !allowsNextAttempt(error, hidesFailure)) throw error;
+      lastError = error;
     }
   }
-  throw refusal;
+  throw lastError;
+}
+
+function allowsNextAttempt(error: unknown, hidesFailure: boolean): boolean {
+  if (error instanceof TooCostlyError) return true;
+  if (!(error instanceof errors.ResponseError) || hasFullQueue(error.body)) return false;
+  return hidesFailure || hasTooManyClauses(error.body);
 }
 
 function requireIsolation({ names }: Search, request: estypes.SearchRequest, { owner }: Searcher): void {
@@ -63,6 +100,3 @@ function avoidJoins(
   const useTokens = (given: estypes.SearchRequest) => rewriteJoins(given, () => has('entryForms'));
   return apply(apply(request, useTokens, 'tokens'), useCopies, 'newestFields');
 }
-
-const isTooLarge = (error: unknown) =>
-  error instanceof TooCostlyError || (error instanceof errors.ResponseError && hasTooManyClauses(error.body));

@@ -22,6 +22,7 @@ import { serveHealth } from '../lib/health.ts';
 import { SharedLimit } from '../limits/shared-limit.ts';
 import { IdentityGate } from '../maintenance/identity/identity-gate.ts';
 import { StoreIdentity } from '../maintenance/identity/store-identity.ts';
+import { measureFallbacks } from '../metrics/fallbacks.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { measureRequests } from '../metrics/requests.ts';
 import { measureCommits, measureRedis } from '../metrics/store.ts';
@@ -85,6 +86,7 @@ export async function runApi(
   watchSharedSettings(store, 'api', sharedSettings(config));
   const search = openSearch(config.elasticsearchUrls, searchTimeoutMs, names, config.elasticsearchApiKey);
   search.budget = new SearchTurns(store, config.searchBytes);
+  search.countFallback = measureFallbacks(metrics);
   search.shards = config.indexShards;
   const refills = new RefillGuard(store);
   search.fields.readEpoch = () => refills.settledEpoch;
@@ -125,6 +127,7 @@ export async function runApi(
     openBlocking(config, logger),
     (slotId) => cursors.finish(slotId),
     (slotId, lifetimeMs) => cursors.renew(slotId, lifetimeMs),
+    (slotId) => cursors.exhaust(slotId),
   );
   const { keys, authenticate } = openAuthentication(config, logger, extractBearer);
   const nodes = openNodes(config, names);

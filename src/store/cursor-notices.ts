@@ -5,7 +5,7 @@ import { keepSubscribed } from './keep-subscribed.ts';
  * A paged search holds a slot in the API process that served its first page, but any process may serve its last one.
  * That process publishes the slot's ID to all others. Nothing stores these notices: if one gets lost, the slot stays
  * taken until its cursor expires. A notice that renews a slot also has a time, and if it gets lost, the scroll may end
- * early with an error. Earlier versions take such a notice for an unknown ID.
+ * early with an error. Earlier versions take a notice that they do not know for an unknown ID, and ignore it.
  */
 
 const toChannel = ({ names }: Pick<Store, 'names'>) => names.key('finished-cursors');
@@ -14,6 +14,14 @@ const toChannel = ({ names }: Pick<Store, 'names'>) => names.key('finished-curso
 export function publishFinishedCursor(store: Store, slotId: string): void {
   // Searches also work while Redis is unreachable.
   store.redis.publish(toChannel(store), slotId).catch(() => {});
+}
+
+/** It has no space, because 1.6.0 would read the text after one as a lifetime. */
+const exhaustedPrefix = 'exhausted:';
+
+/** Tells all API processes that the scroll in this slot has served its last hit. */
+export function publishExhaustedCursor(store: Store, slotId: string): void {
+  store.redis.publish(toChannel(store), exhaustedPrefix + slotId).catch(() => {});
 }
 
 /** Tells all API processes that this slot lasts this long from now on. */
@@ -31,6 +39,7 @@ export function watchFinishedCursors(
   receiving: Blocking,
   listener: (slotId: string) => void,
   onRenewal?: (slotId: string, lifetimeMs: number) => void,
+  onExhaustion?: (slotId: string) => void,
 ): () => void {
   let hasWarned = false;
   keepSubscribed(receiving, toChannel(store), (error) => {
@@ -40,7 +49,8 @@ export function watchFinishedCursors(
   });
   receiving.on('message', (_channel, notice: string) => {
     const [slotId = '', lifetimeMs] = notice.split(' ');
-    if (lifetimeMs === undefined) listener(slotId);
+    if (notice.startsWith(exhaustedPrefix)) onExhaustion?.(notice.slice(exhaustedPrefix.length));
+    else if (lifetimeMs === undefined) listener(slotId);
     else onRenewal?.(slotId, Number(lifetimeMs));
   });
   return () => receiving.disconnect();

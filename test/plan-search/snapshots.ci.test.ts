@@ -28,7 +28,7 @@ test('a large size returns all hits in order, from any position', async () => {
 });
 
 test('a scroll and a point in time keep their plans in any process, until they are closed', async () => {
-  const first = await one.send('POST', '/_search?scroll=1m&size=1000');
+  const first = await one.send('POST', '/_search?scroll=1m&size=200');
   const { id } = (await one.send('POST', '/plans/_pit?keep_alive=1m')).body;
   await call('DELETE', `/v1/plans/${ids.at(-1)}`, { headers: { ...headers, 'if-match': '*' } });
   await createPlans([plan('later')], headers);
@@ -64,6 +64,45 @@ test('an ID works only unchanged, for its owner, and for its kind', async () => 
   ]);
   expect(answers.map(({ status }) => status)).toEqual(answers.map(() => 400));
   expect((await turn(one, first)).status).toBe(200);
+});
+
+test("a scroll's first ID delivers hits twice in all processes together, and later IDs stay repeatable", async () => {
+  const first = await one.send('POST', '/_search?scroll=1m');
+  expect((await turn(one, first, 'no duration')).status).toBe(400);
+  const second = await turn(one, first);
+  expect(second.headers.get('warning')).toBeNull();
+  const repeated = await turn(other, first);
+  expect(repeated.body.hits).toEqual(second.body.hits);
+  expect(repeated.headers.get('warning')).toContain('newest _scroll_id');
+  expect(await turn(one, first)).toMatchObject({
+    status: 410,
+    text: expect.stringContaining('newest _scroll_id'),
+  });
+  for (const api of [one, other, one]) {
+    const third = await turn(api, second);
+    expect(toIds(third.body.hits.hits)).toEqual(ids.slice(20, 30));
+    expect(third.headers.get('warning')).toBeNull();
+  }
+});
+
+test.each([
+  ['a full first page', { size: 4 }, 0],
+  ['a short first page without a total', { size: 5, track_total_hits: false }, 0],
+  ['a full page in another process', { size: 2 }, 1],
+])('a scroll that has ended with %s gives way, and still has its empty page', async (_, options, turns) => {
+  const query = { ids: { values: ids.slice(0, 4) } };
+  const first = await other.send('POST', '/_search?scroll=30m', { query, ...options });
+  const last = turns === 0 ? first : await turn(one, first);
+  await until('the slot is taken over', 10_000, async () => {
+    const { id } = (await other.send('POST', '/plans/_pit?keep_alive=1m')).body;
+    return id !== undefined && (await other.send('DELETE', '/_pit', { id })).status === 200;
+  });
+  for (const api of [one, other, one])
+    expect((await turn(api, last)).body.hits).toEqual({
+      total: first.body.hits.total,
+      max_score: null,
+      hits: [],
+    });
 });
 
 test("a page in another process sets a scroll's lifetime, after which its slot is free", async () => {

@@ -2,8 +2,10 @@ import { expect, test } from 'bun:test';
 import { openSearch } from '../../src/es/client.ts';
 import { planDocuments } from '../../src/es/documents.ts';
 import { ensureGeneration } from '../../src/es/generation.ts';
+import { IndexRead } from '../../src/handlers/read-index.ts';
 import { atEnd } from '../support/at-end.ts';
 import { holdSearches } from '../support/elasticsearch-proxy.ts';
+import { scrape } from '../support/metrics.ts';
 import { call, elasticsearch, until } from '../support/planbase.ts';
 import { planNumber } from '../support/plans.ts';
 import { openStack } from '../support/stack.ts';
@@ -133,7 +135,9 @@ test('a facet on benefits keeps its join until every plan has the copies', async
   expect(await search()).toMatchObject({ isJoined: false });
   const bounds = { timeoutMs: 60_000, signal: new AbortController().signal };
   const used = { newFields: new Set(['notes']), newestFields: new Set(['benefits.copay']) };
-  await expect(client.fields.require(used, bounds)).rejects.toThrow('lacks benefits.copay for');
+  await expect(new IndexRead(client, { org: undefined, bounds }).require(used)).rejects.toThrow(
+    'lacks benefits.copay for',
+  );
 });
 
 test("a range reads a plan's own copy of an amount only if every plan has it indexed", async () => {
@@ -187,22 +191,37 @@ async function askDuringRollback(method: string, path: string, body?: object, fr
   return answer.finally(() => redis.multi().hdel(state, 'rebuild').hincrby(state, 'epoch', 1).exec());
 }
 
-test('a search that a rollback overtakes is repeated in the earlier forms', async () => {
-  const body = { size: 0, query: { range: { 'custom.renewsOn': { gte: '2027-01-01' } } } };
-  expect((await askDuringRollback('POST', '/v1/elastic/plans/_search', body)).status).toBe(200);
+const byRenewal = { size: 0, query: { range: { 'custom.renewsOn': { gte: '2027-01-01' } } } };
+
+test.each([
+  ['POST', '/v1/elastic/plans/_search', byRenewal],
+  ['GET', '/v1/plans?custom=renewsOn>=2027-01-01', undefined],
+])('%s %s is repeated in the earlier forms if a rollback overtakes it', async (method, path, body) => {
+  expect((await askDuringRollback(method, path, body)).status).toBe(200);
   expect(proxy.searches.join()).toMatch(/"entries\.instant".*"entries\.date"/);
 });
 
-test.each(['/v1/plans?custom=renewsOn>=2027-01-01', '/v1/elastic/plans/_field_caps?fields=custom.renewsOn'])(
-  '%s gets 503 if a rollback overtakes it',
-  async (path) => {
-    expect((await askDuringRollback('GET', path)).status).toBe(503);
+test('the list of fields gets 503 if a rollback overtakes it', async () => {
+  const path = '/v1/elastic/plans/_field_caps?fields=custom.renewsOn';
+  expect((await askDuringRollback('GET', path)).status).toBe(503);
+});
+
+test('a point in time that a rollback overtakes is replaced by one with the earlier forms', async () => {
+  const countCursors = async () =>
+    (await scrape(base)).value('planbase_limited_requests', { limit: 'cursors' });
+  const before = await countCursors();
+  const { id } = await (await askDuringRollback('POST', '/v1/elastic/plans/_pit?keep_alive=1m')).json();
+  expect(await countCursors()).toBeLessThanOrEqual(before + 1);
+  await call('POST', '/v1/elastic/_search', { base, body: { ...byRenewal, pit: { id } } });
+  expect(proxy.searches.join()).toContain('"entries.date"');
+});
+
+test.each(['whole-documents', 'earlier-entry-forms', 'repeated-read'])(
+  'the fallback %s has been counted',
+  async (fallback) => {
+    expect((await scrape(base)).value('planbase_search_fallbacks_total', { fallback })).toBeGreaterThan(0);
   },
 );
-
-test('a point in time gets 503 if a rollback overtakes it', async () => {
-  expect((await askDuringRollback('POST', '/v1/elastic/plans/_pit?keep_alive=1m')).status).toBe(503);
-});
 
 const heldSort = { ...byDeductible, query: { term: { planType: 'renewsOn' } } };
 

@@ -1,4 +1,6 @@
 import { expect, spyOn, test } from 'bun:test';
+import { IndexedFields } from '../../src/es/indexed-fields.ts';
+import { readIndex } from '../../src/handlers/read-index.ts';
 import { closeStore, openStore, untilReady } from '../../src/store/connection.ts';
 import { readKnown, replaceLive } from '../../src/store/indexing/index-loss.ts';
 import { RefillGuard } from '../../src/store/indexing/refill.ts';
@@ -50,6 +52,13 @@ test('a search fails if the index was replaced while it ran, even if the refill 
   await expect(confirm()).rejects.toThrow(refilled);
 });
 
+/** These reads rely on no newer field, so they need no Elasticsearch. */
+function readGuarded(read) {
+  const fields = new IndexedFields(undefined, store.names.plans);
+  fields.readEpoch = () => guard.settledEpoch;
+  return readIndex({ refills: guard, search: { fields, countFallback() {} } }, { org: 'a' }, read);
+}
+
 /** Stops the clock, so that the guard's last look at Redis stays recent on a slow machine, too. */
 const stopClock = () => spyOn(performance, 'now').mockReturnValue(performance.now());
 
@@ -58,11 +67,11 @@ test('a busy process asks Redis once for a search, and still notices a replaced 
   using _clock = stopClock();
   await guard.requireComplete('a');
   using asked = spyOn(store.redis, 'hmget');
-  expect(await guard.readComplete('a', async () => 'found')).toBe('found');
+  expect(await readGuarded(async () => 'found')).toBe('found');
   expect(asked).toHaveBeenCalledTimes(1);
   await loseIndex();
-  await expect(guard.readComplete('a', async () => 'too few')).rejects.toThrow(refilled);
-  await expect(guard.readComplete('a', async () => 'still too few')).rejects.toThrow(refilled);
+  await expect(readGuarded(async () => 'too few')).rejects.toThrow(refilled);
+  await expect(readGuarded(async () => 'still too few')).rejects.toThrow(refilled);
 });
 
 test('a busy process searches again if a rebuild has begun since its last look', async () => {
@@ -70,7 +79,20 @@ test('a busy process searches again if a rebuild has begun since its last look',
   using _clock = stopClock();
   await guard.requireComplete('a');
   await startRebuild();
-  expect(await guard.readComplete('a', async () => guard.settledEpoch)).toBeUndefined();
+  expect(await readGuarded(async () => guard.settledEpoch)).toBeUndefined();
+});
+
+test('a read is repeated only once if the index keeps changing, and both results are discarded', async () => {
+  await create('p', { org: 'a' });
+  await guard.requireComplete('a');
+  const counts = { reads: 0, discarded: 0 };
+  const reading = readGuarded(async (index) => {
+    counts.reads += 1;
+    index.onDiscard = () => counts.discarded++;
+    await store.redis.hincrby(store.names.state, 'epoch', 1);
+  });
+  await expect(reading).rejects.toThrow('has just been replaced');
+  expect(counts).toEqual({ reads: 2, discarded: 2 });
 });
 
 test('without Redis, searches work unless a refill was under way', async () => {

@@ -68,6 +68,16 @@ export function failSearches(): FailingProxy {
   return startProxy(async () => respond(503, { error: 'no shard' }, true), /\/_search$/);
 }
 
+/** Answers each search with what `replace` returns for its body, or forwards it if that is undefined. */
+export function replaceSearches(
+  replace: (body: string) => { status: number; body: object } | undefined,
+): FailingProxy {
+  return startProxy(async (body) => {
+    const answer = replace(body.toString());
+    return answer && respond(answer.status, answer.body, true);
+  }, /\/_search$/);
+}
+
 /** Refuses to move aliases, so that a rebuild repeats its last step and never finishes. */
 export function failAliasChanges(): FailingProxy {
   return startProxy(async () => respond(500, { error: 'not now' }, true), /\/_aliases$/);

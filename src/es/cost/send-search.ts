@@ -2,6 +2,7 @@ import { errors, type estypes, type TransportRequestOptions } from '@elastic/ela
 import { Failure } from '../../lib/failure.ts';
 import type { Search } from '../client.ts';
 import { sendCached } from '../request-cache.ts';
+import { TooCostlyError } from '../search-errors.ts';
 import { measureSearch, type SearchCost } from './search-cost.ts';
 import { measureByTrial, toTrial } from './trial-search.ts';
 import { untilEnded } from './until-ended.ts';
@@ -22,9 +23,6 @@ export function toReservedBytes({ bytes, isSlow }: SearchCost): number {
   if (isSlow) return Math.max(bytes, slowShareBytes);
   return bytes <= smallBytes ? 0 : bytes;
 }
-
-/** The search could need more memory than all searches together may have. */
-export class TooCostlyError extends Failure {}
 
 /** Who waits for a search. */
 export interface Searcher {
@@ -69,7 +67,7 @@ export async function sendSearch<Source>(
   // The request cache copies a result, so only small searches use it.
   if (!needsTrial && reservedBytes === 0) {
     const preferredHosts = request.index === search.names.plans ? search.listShardHosts?.() : undefined;
-    return sendCached(request, (sent) => send(sent, { signal, context: { preferredHosts } }));
+    return sendCached(search, request, (sent) => send(sent, { signal, context: { preferredHosts } }));
   }
 
   const release = await budget.take(owner, Math.max(bytes, reservedBytes), signal);
@@ -95,7 +93,6 @@ export async function sendSearch<Source>(
 function requireFit(neededBytes: number, maxBytes: number): void {
   if (neededBytes <= maxBytes) return;
   throw new TooCostlyError(
-    'malformed-parameter',
     `The search could take more than ${Math.round(maxBytes / 2 ** 20)} MiB of memory (SEARCH_BYTES). Use fewer ? ` +
       'after a * in wildcards, shorter prefixes and filters, or fewer inner_hits around them. Write hyphenated words ' +
       'with spaces, ask for percentiles and cardinality in fewer buckets, and replace a large from with ' +

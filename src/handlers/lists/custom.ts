@@ -1,13 +1,12 @@
 /** A list's conditions and sort on custom fields. They are compiled as `terms`, `range`, and `sort` are in a search. */
-import type { Query, Search } from '../../es/client.ts';
-import { currentForms, type EntryForms, earlierForms } from '../../es/entry-forms.ts';
-import type { FieldGroup } from '../../es/indexed-fields.ts';
+import type { Query } from '../../es/client.ts';
+import type { EntryForms } from '../../es/entry-forms.ts';
 import { anyOf } from '../../es/lists/clauses.ts';
 import type { PlanFilter } from '../../es/lists/plan-filter.ts';
-import type { PageBounds } from '../../es/pages.ts';
 import { Failure } from '../../lib/failure.ts';
 import { type CustomCondition, readCondition } from '../../plan/custom-conditions.ts';
 import type { Requests } from '../../routes/generated/handlers.ts';
+import type { IndexRead } from '../read-index.ts';
 import { compareExactly, compareRange } from '../search/entry-comparisons.ts';
 import { inEntries } from '../search/entry-queries.ts';
 import { toClause as toSortClause } from '../search/result-options.ts';
@@ -23,26 +22,23 @@ export interface CustomOrder {
 
 /** Returns what the parameters add to a list. Throws `Failure`, also if the index has no custom fields yet. */
 export async function compileCustom(
-  { fields }: Search,
+  index: IndexRead,
   { custom, customSort, customWords, q }: Given,
-  bounds: Omit<PageBounds, 'limit'>,
 ): Promise<{
   readonly filter?: Pick<PlanFilter, CustomParameter>;
   readonly order?: CustomOrder | undefined;
-  /** The fields that the index must still have after the list has been read. */
-  readonly needs?: FieldGroup;
 }> {
   const findsWords = customWords === 'true' && q !== undefined;
   if (custom === undefined && customSort === undefined && !findsWords) return {};
-  await fields.require({ newestFields: new Set(['custom']) }, bounds);
-  const forms = (await fields.hasNow('entryForms', bounds)) ? currentForms : earlierForms;
+  await index.require({ newestFields: new Set(['custom']) });
+  const forms = await index.chooseForms();
   const order = customSort === undefined ? undefined : readOrder(customSort, forms);
   const filter = {
     custom: custom && compileConditions(custom, forms),
     customSort: order && toSortClause(toEntry(order), toEntry(order), { order: order.order }, forms),
     customWords: findsWords ? {} : undefined,
   };
-  return { filter, order, needs: forms === currentForms ? 'entryForms' : 'newestFields' };
+  return { filter, order };
 }
 
 const toEntry = ({ name }: { readonly name: string }) => `custom.${name}`;

@@ -17,6 +17,7 @@ import { findPage } from '../lists/find-page.ts';
 import { isCost, type ListOrder, type Shopper } from '../lists/list-request.ts';
 import { findPageByPhrase } from '../lists/reading.ts';
 import { toPublicCopy } from '../public-copy.ts';
+import { readIndex } from '../read-index.ts';
 import { decodeChangeToken, entityTag } from '../revision-names.ts';
 import type { InsuredContext } from '../seam.ts';
 
@@ -47,30 +48,30 @@ export const listPlans: Handlers<InsuredContext>['listPlans'] = async (request, 
   const shopper = isForeign ? undefined : toShopper(given);
   const counts = { total: include.includes('total'), facets };
   const bounds = { timeoutMs: context.searchTimeoutMs, owner: chargedTo(context, principal), signal };
-  const confirmComplete = await context.refills.requireComplete(org);
-  const compiled = await compileCustom(context.search, query, bounds);
-  const { filter: customFilter, order: customOrder } = compiled;
-  const after = customOrder && cursor ? await decodeCustomPlace(context, caller, customOrder, cursor) : place;
-  const find = include.includes('reading') ? findPageByPhrase : findPage;
-  const found = await find(context, {
-    client: request,
-    filter: { ...visible, ...customFilter, org },
-    shopper,
-    order: sort,
-    page: { ...bounds, after, limit },
-    counts,
-    corrects: include.includes('meant'),
+  const { found, unmatched, customOrder } = await readIndex(context, { org, bounds }, async (index) => {
+    const { filter: customFilter, order: customOrder } = await compileCustom(index, query);
+    const after =
+      customOrder && cursor ? await decodeCustomPlace(context, caller, customOrder, cursor) : place;
+    const find = include.includes('reading') ? findPageByPhrase : findPage;
+    const found = await find(context, {
+      client: request,
+      filter: { ...visible, ...customFilter, org },
+      shopper,
+      order: sort,
+      page: { ...bounds, after, limit },
+      counts,
+      corrects: include.includes('meant'),
+    });
+    const unmatched: string[] | undefined = isForeign ? ['org'] : found.counted.unmatched?.slice();
+    if (
+      unmatched &&
+      !unmatched.includes('org') &&
+      (await isCustomUnmatched(context.search, { ...customFilter, org }, bounds))
+    )
+      unmatched.push('custom');
+    return { found, unmatched, customOrder };
   });
   const { items, end, counted } = found;
-  const unmatched: string[] | undefined = isForeign ? ['org'] : counted.unmatched?.slice();
-  if (
-    unmatched &&
-    !unmatched.includes('org') &&
-    (await isCustomUnmatched(context.search, { ...customFilter, org }, bounds))
-  )
-    unmatched.push('custom');
-  await confirmComplete();
-  if (compiled.needs) await context.search.fields.confirm(compiled.needs, bounds);
   const nextCursor = customOrder
     ? encodeCustomPlace(customOrder, found)
     : end && encodeCursor(toList(sort), JSON.stringify(end));

@@ -7,6 +7,7 @@ import { toBounds } from '../plan-search/find.ts';
 import { readBody, respond, toRefusal } from '../plan-search/respond.ts';
 import { indexName } from '../plan-search/search-lines.ts';
 import { readSelection, type Selection } from '../plan-search/selection.ts';
+import { readIndex } from '../read-index.ts';
 import { member, type Schemas } from '../search/compilation.ts';
 
 /** `POST` and `GET /v1/elastic/plans/_field_caps` */
@@ -15,9 +16,11 @@ export const findPlanFields = (request: Requests['findPlanFields'], context: Con
     const { caller, budget } = reader;
     const selection = readFields(readBody(request), request.query.fields);
     const org = caller.all ? undefined : caller.org;
-    const { fields, warnings } = await context.refills.readComplete(org, () =>
-      listSearchableFields(context.search, org, selection, toBounds(reader)),
-    );
+    const bounds = toBounds(reader);
+    const { fields, warnings } = await readIndex(context, { org, bounds }, async (index) => {
+      await index.require({ entryForms: new Set(['the list of fields']) });
+      return listSearchableFields(context.search, org, selection, bounds);
+    });
     const capabilities = fields.map(({ path, type, aggregatable }) => [
       path,
       { [type]: { type, metadata_field: false, searchable: true, aggregatable } },

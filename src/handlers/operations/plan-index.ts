@@ -11,8 +11,9 @@ import { find } from '../plan-search/find.ts';
 import type { Reader } from '../plan-search/matched-plans.ts';
 import { productHeader, readBody, respond, toRefusal } from '../plan-search/respond.ts';
 import { type Written, writeCount } from '../plan-search/response.ts';
+import { startScroll } from '../plan-search/scrolls.ts';
 import { checkHeader, indexName, readSearchLines, type SearchLines } from '../plan-search/search-lines.ts';
-import { answerSearch, startScroll } from '../plan-search/snapshots.ts';
+import { answerSearch } from '../plan-search/snapshots.ts';
 import { isSet, withUrlOptions } from '../plan-search/url-options.ts';
 import type { Schemas } from '../search/compilation.ts';
 
@@ -55,6 +56,7 @@ export const multiSearch = (request: Requests['multiSearch'], context: Context) 
     return {
       outline: { took, responses: responses.map(({ outline }) => outline) },
       warnings: responses.flatMap(({ warnings }) => warnings),
+      advice: responses.flatMap(({ advice = [] }) => advice),
     };
   });
 
@@ -82,8 +84,8 @@ async function answerOneOfMany(
 ): Promise<Written> {
   try {
     checkHeader(header);
-    const { outline, warnings } = await answerSearch(reader, body, { hasTypedKeys: isSet(query.typed_keys) });
-    return { outline: { ...outline, status: 200 }, warnings };
+    const written = await answerSearch(reader, body, { hasTypedKeys: isSet(query.typed_keys) });
+    return { ...written, outline: { ...written.outline, status: 200 } };
   } catch (error) {
     if (!(error instanceof Failure) || reader.isFiltered) throw error;
     const { code, detail, members } = error;

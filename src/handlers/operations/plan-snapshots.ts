@@ -3,8 +3,8 @@ import type { Requests } from '../../routes/generated/handlers.ts';
 import type { Context } from '../context.ts';
 import { readOptions } from '../plan-search/options.ts';
 import { readBody, readOrRefuse, respond, toRefusal } from '../plan-search/respond.ts';
+import { answerScroll } from '../plan-search/scrolls.ts';
 import {
-  answerScroll,
   readDurationMs,
   type SnapshotKind,
   seal,

@@ -4,10 +4,11 @@ import type { Handlers } from '../../routes/generated/handlers.ts';
 import { readCursorKey } from '../../store/cursor-key.ts';
 import { type Context, toCaller } from '../context.ts';
 import { acquireSlot, chargedTo } from '../limits.ts';
+import { readIndex } from '../read-index.ts';
 import { decodeChangeToken } from '../revision-names.ts';
 import { toAdviceHeader } from '../search/advice.ts';
 import { Compilation, type Schemas } from '../search/compilation.ts';
-import { type Cursor, type CursorOwner, openCursor } from '../search/cursors.ts';
+import { type CursorOwner, openCursor } from '../search/cursors.ts';
 import { closePages, openFirstPage, turnPage } from '../search/paging.ts';
 import { compileSearch, readSize } from '../search/request.ts';
 import { toAggregationResults, toHit, toTotal } from '../search/results.ts';
@@ -45,33 +46,22 @@ export const searchPlans: Handlers<Context>['searchPlans'] = async (request, con
   await context.waits.untilVisible('search', caller, decodeChangeToken(headers['change-token']), signal);
   const org = caller.all ? undefined : caller.org;
   const bounds = { owner: chargedTo(context, principal), timeoutMs: context.searchTimeoutMs, signal };
-  const requireFields = () => context.search.fields.require(compilation, bounds);
-  const find = (page?: Cursor) =>
-    searchDocuments(context.search, { ...search, owner: bounds.owner }, page, signal);
-  // While a lost index is being refilled, results could silently lack plans, so `refills` makes the search fail instead.
-  const isPaged = givenCursor !== undefined || (body.paged === true && readSize(body) > 0);
-  if (!isPaged) {
-    const found = await context.refills.readComplete(org, () => requireFields().then(() => find()));
-    // A rollback may have switched to an earlier version's index meanwhile.
-    await requireFields();
-    return toAnswer(cursorOwner, compilation, found);
-  }
-  const confirmComplete = await context.refills.requireComplete(org);
-  // Later pages read the same snapshot as the first, whatever has happened to the index since.
-  if (givenCursor === undefined) await requireFields();
-  const page = givenCursor ?? (await openFirstPage(context, principal));
+  const opensPages = givenCursor === undefined && body.paged === true && readSize(body) > 0;
   try {
-    const found = await find(page);
-    await confirmComplete();
-    if (givenCursor === undefined) await requireFields();
-    return toAnswer(cursorOwner, compilation, found, await turnPage(context, cursorOwner, page, found));
+    return await readIndex(context, { org, bounds, snapshot: givenCursor }, async (index) => {
+      await index.require(compilation);
+      const firstPage = opensPages ? await openFirstPage(context, principal) : undefined;
+      // After a later page has failed, the point in time stays open, because the client can retry with its cursor.
+      if (firstPage !== undefined) index.onDiscard = () => void closePages(context, firstPage);
+      const page = givenCursor ?? firstPage;
+      const found = await searchDocuments(context.search, { ...search, owner: bounds.owner }, page, signal);
+      const cursor = page && (await turnPage(context, cursorOwner, page, found));
+      return toAnswer(cursorOwner, compilation, found, cursor);
+    });
   } catch (error) {
-    const isGone = error instanceof PointInTimeGoneError;
-    // Keep the point in time open only if the client can retry with its cursor. It cannot if the point in time is gone,
-    // or if this was the first page, for which it has no cursor yet.
-    if (isGone || givenCursor === undefined) void closePages(context, page);
-    if (isGone) return problem('cursor-expired');
-    throw error;
+    if (!(error instanceof PointInTimeGoneError)) throw error;
+    if (givenCursor !== undefined) void closePages(context, givenCursor);
+    return problem('cursor-expired');
   }
 };
 

@@ -29,14 +29,16 @@ const fixedFields = [...fixedPaths]
 
 const wholeMapPaths = [...mapPaths, attributesMap].filter((path) => isWholePath(`${path}.NAME`));
 
-/** Returns the selected fields of the contract, and then those of the organization. Throws `Failure`. */
+/**
+ * Returns the selected fields of the contract, and then those of the organization. Every plan must have been indexed with
+ * the `entryForms`. Throws `Failure`.
+ */
 export async function listSearchableFields(
   search: Search,
   org: string | undefined,
   selection: Selection,
   bounds: Omit<PageBounds, 'limit'>,
 ): Promise<{ readonly fields: ListedField[]; readonly warnings: string[] }> {
-  await search.fields.require({ entryForms: new Set(['the list of fields']) }, bounds);
   const fields = [...fixedFields];
   const warnings: string[] = [];
   for (const mapPath of wholeMapPaths) {
@@ -55,7 +57,6 @@ export async function listSearchableFields(
         `Only the ${maxNames} most used names in ${mapPath} are listed. Ask for others by their beginning, such as fields=${mapPath}.a*`,
       );
   }
-  await search.fields.confirm('entryForms', bounds);
   return { fields: fields.filter(({ path }) => isSelected(selection, path)), warnings };
 }
 

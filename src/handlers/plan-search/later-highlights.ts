@@ -10,7 +10,8 @@ import { toList } from '../../es/joins/read-clauses.ts';
 import { listInner } from '../../es/kinds.ts';
 import { anyOf } from '../../es/lists/clauses.ts';
 import type { DocumentSearch, FoundDocuments, RawHit } from '../../es/search-documents.ts';
-import { Failure } from '../../lib/failure.ts';
+import { TooCostlyError } from '../../es/search-errors.ts';
+import { skipTimestamps } from '../../es/timestamp-words.ts';
 import { inGroups } from '../../lib/groups.ts';
 import { renameFields } from '../search/compiled-leaves.ts';
 import { findType, listFields } from '../search/fields.ts';
@@ -62,12 +63,13 @@ function toMarking(
   const sources = field === wordsField ? [pattern, 'custom'] : [field];
   const texts = all
     .filter(({ source }) => !requiresFieldMatch || sources.includes(source))
-    .map(({ clause }) =>
+    .map(({ source, clause }) => {
+      const renamed = renameFields(clause, () => field);
+      return source === 'custom' && field === wordsField ? skipTimestamps(renamed) : renamed;
+    })
+    .map((clause) =>
       // A word is marked even if the others that its clause requires are in another field.
-      JSON.stringify(
-        renameFields(clause, () => field),
-        (name, value) => (name === 'boost' || name === 'operator' ? undefined : value),
-      ),
+      JSON.stringify(clause, (name, value) => (name === 'boost' || name === 'operator' ? undefined : value)),
     );
   return [...new Set(texts)].map((text) => JSON.parse(text));
 }
@@ -86,7 +88,7 @@ function toCustomClauses(all: readonly WordClause[], wanted: readonly LaterHighl
     .map((each) => ({ ...each, marking: toMarking(all, each, wordsField) }))
     .filter(({ marking }) => marking.length > 0);
   if (targets.length > maxCustomFields)
-    throw new Failure('malformed-parameter', `Name at most ${maxCustomFields} custom fields.`);
+    throw new TooCostlyError(`Name at most ${maxCustomFields} custom fields.`);
   const exactNames = targets.map(({ pattern }) => pattern).filter((pattern) => !pattern.endsWith('*'));
   const toNameFilter = (pattern: string): Query =>
     exactNames.includes(pattern)
@@ -178,7 +180,7 @@ export async function addLaterHighlights(
       for (const hit of found.hits.hits) marked.set(hit._id, hit);
     }
   } catch (error) {
-    if (!(error instanceof Failure) || error.code !== 'malformed-parameter') throw error;
+    if (!(error instanceof TooCostlyError)) throw error;
     warnings.push(`/highlight leaves out some fields. ${error.detail}`);
     return hits;
   }

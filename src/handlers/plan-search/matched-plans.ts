@@ -73,19 +73,45 @@ export async function findExisting(
   return existing;
 }
 
-/** Returns how many of the first plans make a page of a scroll. That is at least one, and leaves room for other responses. */
+/** The share of a response's limits that a scroll page may use. The rest leaves room for other responses. */
+const scrollShare = 1 / 4;
+
+/**
+ * Returns how many of the plans, from the first on, fit into a scroll page, and the size of all the page's plans with
+ * them. The first plan of a page always fits.
+ *
+ * @param earlierBytes the size of the plans that the page already has
+ */
 export async function countFitting(
-  { context, caller, budget }: Reader,
+  reader: Reader,
   matched: readonly PlanRevision[],
-): Promise<number> {
-  const found = await readCurrent(context.store, caller, matched, 0);
-  let bytesLeft = budget.limitOf('plans') / 4;
-  // An earlier revision can have any size.
-  for (const [index, body = context.bodyBytes] of found.entries()) {
-    bytesLeft -= typeof body === 'number' ? body : Buffer.byteLength(body);
-    if (bytesLeft < 0) return Math.max(index, 1);
+  earlierBytes: number,
+): Promise<{ readonly count: number; readonly pageBytes: number }> {
+  const { budget } = reader;
+  const fitting = { count: 0, pageBytes: earlierBytes };
+  // Inner hits and highlights can make the text many times as large as the plans.
+  if (budget.usedOf('text') > scrollShare * budget.limitOf('text')) return fitting;
+  for await (const bytes of readSizes(reader, matched)) {
+    if (fitting.pageBytes > 0 && fitting.pageBytes + bytes > scrollShare * budget.limitOf('plans')) break;
+    fitting.count += 1;
+    fitting.pageBytes += bytes;
   }
-  return matched.length;
+  return fitting;
+}
+
+/** Yields the size of each revision in bytes, or 0 if it is gone. Reads earlier revisions only as far as they are asked for. */
+async function* readSizes(
+  { context, caller }: Reader,
+  matched: readonly PlanRevision[],
+): AsyncGenerator<number> {
+  const current = await readCurrent(context.store, caller, matched, 0);
+  for (const group of inGroups([...matched.entries()], earlierAtOnce)) {
+    const sizes = group.map(async ([index, { plan, revision }]) => {
+      const body = current[index] ?? (await findRevision(context, caller, plan, revision))?.body ?? 0;
+      return typeof body === 'number' ? body : Buffer.byteLength(body);
+    });
+    yield* await Promise.all(sizes);
+  }
 }
 
 async function forEachEarlier(

@@ -154,9 +154,9 @@ test.each([
 test.each([{}, { fields: [] }, { fields: ['*'] }, { default_field: '*' }])(
   '%j searches no custom text, and says so',
   (options) => {
-    const { search, warnings } = compile({ query: { query_string: { query: 'a OR b*', ...options } } });
+    const { search, advice } = compile({ query: { query_string: { query: 'a OR b*', ...options } } });
     expect(JSON.stringify(search.query)).not.toContain('entries');
-    expect(warnings).toContainEqual(expect.stringContaining('custom.*'));
+    expect(advice).toContainEqual(expect.stringContaining('custom.*'));
   },
 );
 
@@ -280,9 +280,7 @@ test.each([
     { _source: { excludes: [path] } },
     { query: withInnerHits({ _source: [path] }) },
   ])
-    expect(compile(body).warnings).toEqual([
-      expect.stringContaining(`/_source names ${path}, which no plan`),
-    ]);
+    expect(compile(body).advice).toEqual([expect.stringContaining(`/_source names ${path}, which no plan`)]);
 });
 
 test('what a plan can have gets no warning in _source, even if it is not indexed', () => {
@@ -295,10 +293,10 @@ test('what a plan can have gets no warning in _source, even if it is not indexed
     'premiums.prices.21',
     'documents.sbc',
   ];
-  expect(compile({ _source: { excludes } }).warnings).toEqual([]);
+  expect(compile({ _source: { excludes } }).advice).toEqual([]);
 });
 
 test('advice points to what the client wrote', () => {
-  const { warnings } = compile(facet({ filter: { term: { 'state.keyword': 'Texas' } } }));
-  expect(warnings).toEqual([expect.stringContaining(`${facetAt}/filter/term matches nothing`)]);
+  const { advice } = compile(facet({ filter: { term: { 'state.keyword': 'Texas' } } }));
+  expect(advice).toEqual([expect.stringContaining(`${facetAt}/filter/term matches nothing`)]);
 });

@@ -63,8 +63,9 @@ export async function respond<Result>(
   await context.waits.untilVisible('search', caller, decodeChangeToken(received?.['change-token']), signal);
   const budget = new ResponseBudget(context.bodies, ownerOf(principal));
   try {
-    const { outline, warnings } = await write({ context, principal, caller, budget, signal, isFiltered });
-    const parts = writeOutline((await filterOutline(outline, filter, signal)) ?? {});
+    const written = await write({ context, principal, caller, budget, signal, isFiltered });
+    const warnings = [...written.warnings, ...(written.advice ?? [])];
+    const parts = writeOutline((await filterOutline(written.outline, filter, signal)) ?? {});
     const body = toBody<Result>(parts, budget, isSet(query.pretty));
     body.isFiltered = isFiltered;
     const headers =

@@ -28,7 +28,8 @@ export class ResponseBudget {
   readonly #reservation: Reservation;
   /** A larger response could never be reserved, so it must not be told to retry. */
   readonly #affordableBytes: number;
-  readonly #used = { plans: 0, text: 0 };
+  #used = { plans: 0, text: 0 };
+  #reservedBytes = 0;
 
   constructor(bodies: SharedLimit, owner: string) {
     this.#reservation = bodies.open(owner);
@@ -37,6 +38,10 @@ export class ResponseBudget {
 
   limitOf(kind: 'plans' | 'text'): number {
     return Math.min(maxBytes[kind], this.#affordableBytes / copies[kind]);
+  }
+
+  usedOf(kind: 'plans' | 'text'): number {
+    return this.#used[kind];
   }
 
   /** @throws {Failure} `malformed-parameter` if the response is too large, and `unavailable` if the budget is in use */
@@ -49,8 +54,7 @@ export class ResponseBudget {
         `${subjects[kind]} ${Number((limit / mebibyte).toFixed(1))} MiB. ${remedy}`,
       );
     // The plans also pay for their text in advance. Otherwise, several responses could each begin, and none finish.
-    const unpaid =
-      copies[kind] * wanted - Math.max(copies.plans * this.#used.plans, copies.text * this.#used.text);
+    const unpaid = copies[kind] * wanted - this.#reservedBytes;
     if (unpaid > 0 && !this.#reservation.grow(unpaid)) {
       throw new Failure(
         'unavailable',
@@ -60,7 +64,16 @@ export class ResponseBudget {
         },
       );
     }
+    this.#reservedBytes += Math.max(unpaid, 0);
     this.#used[kind] = wanted;
+  }
+
+  /** Returns a function that takes back all that is added from now on, so that a repeated search counts only once. */
+  mark(): () => void {
+    const used = { ...this.#used };
+    return () => {
+      this.#used = { ...used };
+    };
   }
 
   release(): void {

@@ -17,13 +17,20 @@ export interface Searched {
   readonly omitted: number;
   /** The values by which the index has sorted the last hit. */
   readonly after: readonly unknown[] | undefined;
+  /** Whether a scroll page has fewer hits than `size`, although more follow. */
+  readonly isShortened: boolean;
+  /** Why the result is incomplete, or that of a simplified search. */
   readonly warnings: readonly string[];
+  /** Probable mistakes in the search. */
+  readonly advice: readonly string[];
 }
 
 export interface Written {
   /** See `outline.ts`. */
   readonly outline: object;
   readonly warnings: readonly string[];
+  /** Further warnings, which come last, because the header has room for only a few. */
+  readonly advice?: readonly string[];
 }
 
 /** Elasticsearch's number for a failure that is not that of one shard. */
@@ -36,7 +43,7 @@ const maxWarningLength = 400;
 /** @param further properties of the result, such as `_scroll_id` */
 export function writeResult(
   reader: Reader,
-  { search, found, hits, omitted, warnings }: Searched,
+  { search, found, hits, omitted, warnings, advice }: Searched,
   further: object = {},
 ): Written {
   const results = search.readAggregations(found.aggregations);
@@ -52,10 +59,10 @@ export function writeResult(
     hits: { total: found.hits.total, max_score: findMaxScore(search, found), hits },
     aggregations: aggregations && new Serialized(aggregations),
   };
-  return { outline, warnings: [...omissions.map(({ reason }) => reason), ...warnings] };
+  return { outline, warnings: [...omissions.map(({ reason }) => reason), ...warnings], advice };
 }
 
-export function writeCount({ found, warnings }: Searched): Written {
+export function writeCount({ found, warnings, advice }: Searched): Written {
   // Elasticsearch's count has no `timed_out`, and clients with strict types could not read one.
   const timeouts = found.timedOut
     ? [{ type: 'timed_out', reason: 'The count is too low, because it timed out.' }]
@@ -65,7 +72,7 @@ export function writeCount({ found, warnings }: Searched): Written {
     ...(found.terminatedEarly && { terminated_early: true }),
     _shards: toShards(found, timeouts),
   };
-  return { outline: result, warnings };
+  return { outline: result, warnings, advice };
 }
 
 function describeOmissions(hits: number): Schemas['ElasticCause'][] {

@@ -3,30 +3,36 @@
  * exceeds a limit is translated again in a simpler form, with a warning. Apart from typos, filters are never simplified.
  */
 import { hasCode, type OwnCode } from '../../lib/fault-code.ts';
+import type { Fallback } from '../../metrics/fallbacks.ts';
 import type { Fault } from '../../routes/generated/validators.js';
 
 export interface Simplification {
   /** The code of the faults that it can remove. */
   readonly code: OwnCode;
+  readonly fallback: Fallback;
   readonly warning: string;
 }
 
 export const withoutTypos: Simplification = {
   code: 'costly-pattern',
+  fallback: 'no-typos',
   warning: 'Words were matched without typos',
 };
 export const withoutBeginnings: Simplification = {
   code: 'costly-pattern',
+  fallback: 'whole-last-word',
   warning: 'The last word was matched only as a whole',
 };
 /** The longest phrases go first, because a short one beside them is probably the application's own condition. */
 export const withoutPhrases = [80, 40, 20, 0].map((length) => ({
   code: 'long-phrase' as const,
+  fallback: 'phrases-as-words' as const,
   warning: `In notes, exclusions, and custom fields, phrases of ${length + 1} or more characters were matched as required words`,
   length,
 }));
 export const shortenings = [160, 80, 40, 20].map((length) => ({
   code: 'long-text' as const,
+  fallback: 'shorter-text' as const,
   warning: `Only the words in the first ${length} characters of a text were searched`,
   length,
 }));

@@ -2,14 +2,15 @@
  * Scrolls and points in time are cursors, like those of `POST /v1/search`. All their state is in their sealed IDs, so any
  * process can continue them. The process that has opened one closes it when nobody has renewed it in time.
  */
+import { currentForms } from '../../es/entry-forms.ts';
 import { PointInTimeGoneError } from '../../es/search-documents.ts';
 import { Failure } from '../../lib/failure.ts';
 import type { Json, JsonObject } from '../../lib/json/value.ts';
 import { readCursorKey } from '../../store/cursor-key.ts';
 import { publishRenewedCursor } from '../../store/cursor-notices.ts';
+import { readIndex } from '../read-index.ts';
 import { type Cursor, openCursor, sealCursor } from '../search/cursors.ts';
-import { closePages, finishPages, openFirstPage } from '../search/paging.ts';
-import { toNumber } from '../search/spellings.ts';
+import { closePages, openFirstPage } from '../search/paging.ts';
 import { lengthsMs } from './date-math.ts';
 import { type FindOptions, find, toBounds } from './find.ts';
 import type { Reader } from './matched-plans.ts';
@@ -20,11 +21,9 @@ import { type Searched, type Written, writeResult } from './response.ts';
 export type SnapshotKind = 'scroll' | 'pit';
 
 /** Its `expiresAtMs` is the end of its hour. */
-interface Snapshot extends Cursor {
+export interface Snapshot extends Cursor {
   readonly openedAtMs: number;
   readonly keepAliveMs: number;
-  /** The search of a scroll. */
-  readonly body?: JsonObject;
 }
 
 const maxLifetimeMs = 3_600_000;
@@ -67,23 +66,18 @@ export async function withNewSnapshot(
   use: (snapshot: Snapshot) => Promise<Written>,
 ): Promise<Written> {
   const { context, principal, caller } = reader;
-  const { fields } = context.search;
-  const confirmComplete = await context.refills.requireComplete(caller.all ? undefined : caller.org);
-  // Later searches may name any field, and by then the live index no longer shows which ones the snapshot has.
-  await fields.require({ newestFields: new Set(['the fields of a snapshot']) }, toBounds(reader));
-  const hasEntryForms = await fields.hasNow('entryForms', toBounds(reader));
-  const cursor = await openFirstPage(context, principal, keepAliveMs + turnMs);
+  const scope = { org: caller.all ? undefined : caller.org, bounds: toBounds(reader) };
+  const cursor = await readIndex(context, scope, async (index) => {
+    // Later searches may name any field, and by then the live index no longer shows which ones the snapshot has.
+    await index.require({ newestFields: new Set(['the fields of a snapshot']) });
+    const hasEntryForms = (await index.chooseForms()) === currentForms;
+    const opened = await openFirstPage(context, principal, keepAliveMs + turnMs);
+    index.onDiscard = () => void closePages(context, opened);
+    return { ...opened, hasEntryForms };
+  });
   const openedAtMs = Date.now();
   try {
-    await confirmComplete();
-    await fields.confirm(hasEntryForms ? 'entryForms' : 'newestFields', toBounds(reader));
-    return await use({
-      ...cursor,
-      hasEntryForms,
-      openedAtMs,
-      keepAliveMs,
-      expiresAtMs: openedAtMs + maxLifetimeMs,
-    });
+    return await use({ ...cursor, openedAtMs, keepAliveMs, expiresAtMs: openedAtMs + maxLifetimeMs });
   } catch (error) {
     void closePages(context, cursor);
     throw error;
@@ -107,7 +101,8 @@ function renew(
   return Date.now() + lifetimeMs;
 }
 
-async function findIn(
+/** Searches a snapshot, and renews it. Throws like `find`, and `Failure('cursor-expired')`. */
+export async function findIn(
   reader: Reader,
   snapshot: Snapshot,
   body: JsonObject,
@@ -145,42 +140,4 @@ export async function answerSearch(
   return writeResult(reader, await findIn(reader, { ...snapshot, keepAliveMs }, body, options), {
     pit_id: id,
   });
-}
-
-export function startScroll(
-  reader: Reader,
-  body: JsonObject,
-  duration: string,
-  options: FindOptions,
-): Promise<Written> {
-  const otherPaging = ['from', 'search_after', 'pit'].find((name) => toNumber(body[name] ?? 0) !== 0);
-  if (otherPaging !== undefined)
-    throw toRefusal([
-      { pointer: `/${otherPaging}`, detail: 'must not be combined with scroll; leave it out' },
-    ]);
-  if (toNumber(body['size'] ?? 1) === 0)
-    throw toRefusal([{ pointer: '/size', detail: 'must be at least 1 in a scroll' }]);
-  return withNewSnapshot(reader, readDurationMs(duration, 'scroll'), (snapshot) =>
-    answerScroll(reader, { ...snapshot, body: { track_total_hits: true, ...body } }, options),
-  );
-}
-
-/** Answers with the page at which a scroll stands. The same ID gives the same page again, so a client can retry. */
-export async function answerScroll(
-  reader: Reader,
-  snapshot: Snapshot,
-  options: FindOptions = {},
-): Promise<Written> {
-  const { body = {}, openedAtMs: nowMs, after } = snapshot;
-  const searched = await findIn(reader, snapshot, body, { ...options, scroll: { nowMs, after } });
-  if (searched.after === undefined) finishPages(reader.context, snapshot);
-  const { aggs: _aggs, aggregations: _aggregations, ...ofLaterPages } = body;
-  // Aggregations count toward the limits, so without them, the later pages could have a less simplified query.
-  const keepsAggregations = searched.search.simplified.size > 0;
-  const next = {
-    ...snapshot,
-    body: keepsAggregations ? body : ofLaterPages,
-    ...(searched.after && { after: searched.after }),
-  };
-  return writeResult(reader, searched, { _scroll_id: await seal(reader, 'scroll', next) });
 }

@@ -57,3 +57,27 @@ test("anonymous callers that have used up their share get only each other's slot
   expect(() => open(`${anonymous}3`)).toThrow('The server has reached its limit');
   expect(closed).toEqual([ofVisitor]);
 });
+
+test('an exhausted scroll keeps its whole lifetime while no search needs its slot', () => {
+  const { cursors, closed, open } = setUp();
+  const scroll = open('a');
+  cursors.exhaust(scroll);
+  cursors.renew(scroll, 600_000);
+  jest.advanceTimersByTime(599_999);
+  expect({ closed, size: cursors.size }).toEqual({ closed: [], size: 0 });
+  jest.advanceTimersByTime(1);
+  expect({ closed, size: cursors.size }).toEqual({ closed: [scroll], size: 0 });
+});
+
+test('an exhausted scroll gives way to a new search, but only after the finished ones', () => {
+  const { cursors, closed, open } = setUp();
+  const [exhausted, finished] = [open('a'), open('a')];
+  for (const slotId of [exhausted, finished]) cursors.exhaust(slotId);
+  cursors.finish(finished);
+  expect(cursors.size).toBe(0);
+  open('a');
+  expect(closed).toEqual([finished]);
+  open('a');
+  expect(closed).toEqual([finished, exhausted]);
+  expect(() => open('a')).toThrow('DELETE /v1/elastic/_search/scroll');
+});

@@ -58,6 +58,11 @@ export const cursorLifetimeMs = 300_000;
 /** How long a client whose response was lost can ask for the last page again. */
 const finishedLifetimeMs = 60_000;
 
+const howToClose =
+  'These include scrolls and points in time. Close each one that you no longer read, also when you leave a loop early: ' +
+  'a scroll with DELETE /v1/elastic/_search/scroll, a point in time with DELETE /v1/elastic/_pit, ' +
+  'and a cursor of POST /v1/search with closeCursor. Otherwise, retry when one has expired.';
+
 interface Slot {
   readonly id: string;
   readonly caller: string;
@@ -69,6 +74,7 @@ interface Slot {
  * Limits the points in time that this process has opened, because each keeps files of the index open. A slot is:
  *
  * open       From the first page on, until the cursor expires. Each page of a scroll renews that time.
+ * exhausted  A scroll has served its last hit, but not its empty page. Like an open slot, unless a new search needs it.
  * finished   The last page has been served. The point in time stays for a minute, unless a new search needs the slot.
  * closed     The slot and its point in time are released.
  */
@@ -77,6 +83,8 @@ export class OpenCursors {
   readonly #slots = new Map<string, Slot>();
   /** In the order in which they were finished. */
   readonly #finished = new Set<Slot>();
+  /** In the order in which they were exhausted. */
+  readonly #exhausted = new Set<Slot>();
 
   constructor(limit: SharedLimit) {
     this.#limit = limit;
@@ -84,14 +92,20 @@ export class OpenCursors {
 
   /** The number of slots that a new search cannot have. */
   get size(): number {
-    return this.#limit.total - this.#finished.size;
+    return this.#limit.total - this.#finished.size - this.#exhausted.size;
   }
 
   /** Takes a slot and returns its id. Throws like `acquireSlot`. */
   open(caller: string): string {
     this.#makeRoom(caller);
     const resources = this.#limit.acquire(caller);
-    if (resources === 'caller') throw tooMany('paged searches', this.#limit.bounds.maxPerCaller);
+    if (resources === 'caller')
+      throw tooMany(
+        'paged searches',
+        this.#limit.bounds.maxPerCaller,
+        caller.startsWith(anonymous),
+        howToClose,
+      );
     if (resources === 'total') throw tooManyInTotal('paged searches');
     const slot: Slot = { id: crypto.randomUUID(), caller, resources };
     this.#slots.set(slot.id, slot);
@@ -117,10 +131,19 @@ export class OpenCursors {
     slot.expiry = setTimeout(() => this.close(slotId), lifetimeMs).unref();
   }
 
+  /** Marks an open slot as exhausted, if this process has it. */
+  exhaust(slotId: string): void {
+    const slot = this.#slots.get(slotId);
+    if (slot === undefined || this.#finished.has(slot) || this.#exhausted.has(slot)) return;
+    this.#exhausted.add(slot);
+    slot.resources.defer(() => this.#exhausted.delete(slot));
+  }
+
   /** Marks a slot as finished, if this process has it. */
   finish(slotId: string): void {
     const slot = this.#slots.get(slotId);
     if (slot === undefined || this.#finished.has(slot)) return;
+    this.#exhausted.delete(slot);
     this.#finished.add(slot);
     slot.resources.defer(() => this.#finished.delete(slot));
     this.#closeAfter(slot, finishedLifetimeMs);
@@ -138,9 +161,12 @@ export class OpenCursors {
     resources.defer(() => clearTimeout(timer));
   }
 
-  /** Closes the oldest finished slots that count toward a limit which the caller has reached. */
+  /**
+   * Closes the oldest finished slots that count toward a limit which the caller has reached. Exhausted slots come after
+   * those, because their clients may still have to repeat a page with hits.
+   */
   #makeRoom(caller: string): void {
-    for (const slot of this.#finished) {
+    for (const slot of [...this.#finished, ...this.#exhausted]) {
       const reached = this.#limit.exhausted(caller);
       if (reached === undefined) return;
       // Anonymous callers also have a smaller total of their own.

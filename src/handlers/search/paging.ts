@@ -2,7 +2,7 @@
 import type { Principal } from '../../auth/principal.ts';
 import { closePointInTime, type FoundDocuments, openPointInTime } from '../../es/search-documents.ts';
 import { readCursorKey } from '../../store/cursor-key.ts';
-import { publishFinishedCursor } from '../../store/cursor-notices.ts';
+import { publishExhaustedCursor, publishFinishedCursor } from '../../store/cursor-notices.ts';
 import type { Context } from '../context.ts';
 import { chargedTo } from '../limits.ts';
 import { type Cursor, type CursorOwner, cursorLifetimeMs, sealCursor } from './cursors.ts';
@@ -46,7 +46,13 @@ export async function turnPage(
   return undefined;
 }
 
-/** Lets a new search take the slot, whichever process has it. */
+/** Lets a new search take the slot, whichever process has it. Until one does, the slot keeps its lifetime. */
+export function exhaustPages({ cursors, store }: Context, { slotId }: Cursor): void {
+  if (cursors.has(slotId)) cursors.exhaust(slotId);
+  else publishExhaustedCursor(store, slotId);
+}
+
+/** Like `exhaustPages`, but the slot is also closed after a minute. */
 export function finishPages({ cursors, store }: Context, { slotId }: Cursor): void {
   if (cursors.has(slotId)) cursors.finish(slotId);
   else publishFinishedCursor(store, slotId);

@@ -1,7 +1,7 @@
 import type { Highlight, SortClause } from '../../es/client.ts';
 import { longTexts } from '../../es/cost/hit-size.ts';
 import { entriesPath, hasName, toEntryField } from '../../es/entries.ts';
-import { type EntryForms, earlierForms } from '../../es/entry-forms.ts';
+import { currentForms, type EntryForms } from '../../es/entry-forms.ts';
 import { fromKey } from '../../es/entry-keys.ts';
 import { tree } from '../../es/generated/tree.ts';
 import { copiedRelation } from '../../es/joins/benefit-copies.ts';
@@ -37,7 +37,7 @@ const missingNumbers: ReadonlySet<unknown> = new Set(
 );
 
 /** Converts the sort of a search for Elasticsearch, and adds the tie-breaker. */
-export function compileSort(sort: Schemas['SearchSort'] | undefined, forms = earlierForms): SortClause[] {
+export function compileSort(sort: Schemas['SearchSort'] | undefined, forms = currentForms): SortClause[] {
   return compileSortOf(tree.relation, forms, sort);
 }
 

@@ -20,9 +20,6 @@ const incomplete = (): Failure =>
     reason: 'index is being refilled',
   });
 
-/** A look at Redis that is no older than this counts as the beginning of a search. */
-const recentMs = 100;
-
 /** Keeps an API process from answering from an index that is being refilled. */
 export class RefillGuard {
   readonly #store: Store;
@@ -47,36 +44,18 @@ export class RefillGuard {
    * in between. Both throw `Failure('unavailable')` if the results could lack plans of the organization.
    *
    * @param org undefined for all organizations
+   * @param maxAgeMs how old the last answer from Redis may be to stand in for the first check. The second always asks.
    */
-  async requireComplete(org: string | undefined): Promise<() => Promise<void>> {
-    const before = await this.#read();
+  async requireComplete(org: string | undefined, maxAgeMs = 0): Promise<() => Promise<void>> {
+    const isRecent = this.#lastKnown?.isRefilling === false && performance.now() < this.#readAtMs + maxAgeMs;
+    const before = isRecent ? this.#lastKnown : await this.#read();
     if (before?.isRefilling) {
       const [oldest] = await readOldestPending(this.#store, [JSON.stringify(['search', org ?? ''])]);
       if (oldest === 0) throw incomplete();
     }
-    return () => this.#requireUnreplaced(before);
-  }
-
-  /**
-   * Reads the index between the two checks of `requireComplete`. A busy process saves the first one, because the last
-   * check of another search has just told it the same. If a rebuild has begun or ended since then, `read` has relied on
-   * an outdated `settledEpoch`, and runs again.
-   */
-  async readComplete<Result>(org: string | undefined, read: () => Promise<Result>): Promise<Result> {
-    const [before, epoch] = [this.#lastKnown, this.#settledEpoch];
-    if (before?.isRefilling === false && performance.now() < this.#readAtMs + recentMs) {
-      const result = await read();
-      await this.#requireUnreplaced(before);
-      if (this.#settledEpoch === epoch) return result;
-    }
-    const confirmComplete = await this.requireComplete(org);
-    const result = await read();
-    await confirmComplete();
-    return result;
-  }
-
-  async #requireUnreplaced(before: Replacement | undefined): Promise<void> {
-    if ((await this.#read())?.id !== before?.id) throw incomplete();
+    return async () => {
+      if ((await this.#read())?.id !== before?.id) throw incomplete();
+    };
   }
 
   async #read(): Promise<Replacement | undefined> {
