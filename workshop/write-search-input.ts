@@ -79,6 +79,7 @@ function addOptions(): void {
   addProperties('SearchRequest', { post_filter: refer('SearchQuery') });
   addProperties('BoolClause', {
     scoresBest: { const: true },
+    inOneEntryOf: { type: 'string' },
     tie_breaker: { type: 'number', minimum: 0, maximum: 1 },
   });
   addProperties('TermTextOptions', { case_insensitive: { type: 'boolean' } });

@@ -1,6 +1,7 @@
 /** Finds the words of a search box in a plan's own fields. */
 import type { Query } from '../client.ts';
 import { entriesPath, hasName, hasWords, toEntryField } from '../entries.ts';
+import { skipTimestamps } from '../timestamp-words.ts';
 import { anyOf, nameHas, nameIs } from './clauses.ts';
 
 /** What a list's text was before it was read as a phrase. It is empty if the text is searched as it is. */
@@ -25,8 +26,11 @@ const inCustom = (query: Query): Query => ({
 });
 
 /** Numbers, dates, and booleans have no words, so a text also matches as a whole value. */
-const hasValueOr = (text: string, byWords: Query): Query =>
-  inCustom(anyOf([{ term: { [toEntryField('text')]: text } }, ...(hasWords(text) ? [byWords] : [])]));
+function hasValueOr(text: string, byWords: Query): Query {
+  // Every word of a timestamp has a digit, so other texts need no further clauses.
+  const inTexts = /\d/.test(text) ? skipTimestamps(byWords) : byWords;
+  return inCustom(anyOf([{ term: { [toEntryField('text')]: text } }, ...(hasWords(text) ? [inTexts] : [])]));
+}
 
 /** Matches plans with a field that has all words of the text. */
 export const customIs = (text: string): Query => hasValueOr(text, nameIs(text, wordsField));

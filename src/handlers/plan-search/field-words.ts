@@ -8,7 +8,7 @@ import { isLongText } from '../search/long-phrases.ts';
 import { resolvePath } from '../search/resolve-path.ts';
 import { toValue } from '../search/spellings.ts';
 import { allOf, bestOf, nothing, someOf } from './combinations.ts';
-import type { Field } from './fields.ts';
+import { type Field, toComparedField } from './fields.ts';
 import type { CountRequired } from './minimum-matches.ts';
 import { withoutBeginnings, withoutPhrases } from './simplifications.ts';
 import type { Translation } from './translation.ts';
@@ -52,7 +52,7 @@ export function toSearchedField(field: Field, boost: number): SearchedField {
   const { type, field: indexed } = resolvePath(name);
   if (type === 'text') return { ...field, boost, comparedAs: 'words' };
   const isLabel = type === 'keyword' && !written.endsWith('.keyword') && !identifiers.includes(indexed);
-  return { ...field, boost, comparedAs: isLabel ? 'label' : 'exact' };
+  return { ...toComparedField(field), boost, comparedAs: isLabel ? 'label' : 'exact' };
 }
 
 export const hasWord = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);

@@ -1,5 +1,6 @@
 /** Reads the names of fields and objects, which are their paths in a plan's JSON. */
 
+import { attributesMap } from '../../es/entries.ts';
 import { tree } from '../../es/generated/tree.ts';
 import { findRoute, splitPath, toPath } from '../../es/paths.ts';
 import type { Json } from '../../lib/json/value.ts';
@@ -54,6 +55,12 @@ export function readField(
   return { name, written, type, at };
 }
 
+/** Returns a field for a clause that compares values. An attribute keeps its `.keyword`, which rules out other spellings. */
+export const toComparedField = (field: Field): Field =>
+  field.name.startsWith(`${attributesMap}.`) && findType(field.written) !== undefined
+    ? { ...field, name: field.written }
+    : field;
+
 /** Reads a clause of the form `{ FIELD: operand }`. */
 export function readFieldAndOperand(translation: Translation, given: Json, at: string) {
   const detail = 'must be an object with exactly one field; put further fields, or a boost, in a bool';
@@ -61,7 +68,7 @@ export function readFieldAndOperand(translation: Translation, given: Json, at: s
   if (entry === undefined) return undefined;
   const [written, operand] = entry;
   const field = readField(translation, written, member(at, written));
-  return field && { field, operand };
+  return field && { field: toComparedField(field), operand };
 }
 
 /** Returns the `path` of a `nested`, or the plan's own if it is no text, which the schema then refuses. */

@@ -1,7 +1,9 @@
 /** The clauses of the `match` family. Each becomes a clause for each of its fields. */
 
+import { readTimestamp } from '../../es/text-values.ts';
 import { isObject, type Json, type JsonObject } from '../../lib/json/value.ts';
 import { member } from '../search/compilation.ts';
+import { resolvePath, wholeMaps } from '../search/resolve-path.ts';
 import { anyOf, bestOf, nothing } from './combinations.ts';
 import {
   combineWords,
@@ -208,10 +210,20 @@ export function searchEach(
   const lists = fields.map(({ name }) => findList(name, place.path));
   const isSpread = words.isOneOfSeveral || lists.some((list) => list !== lists[0]);
   return fields.map((field, index) => {
-    const query = search(words, field);
+    const query = keepInOneField(search(words, field), field);
     const path = lists[index];
     return path !== undefined && (isSpread || 'bool' in query) ? { nested: { path, query } } : query;
   });
+}
+
+const isWholeMap = ({ name }: SearchedField): boolean => wholeMaps.includes(name);
+
+/** A text can become several clauses, such as a phrase and its unfinished word. With `custom.*`, one field must match them. */
+function keepInOneField(query: JsonObject, field: SearchedField): JsonObject {
+  const { bool } = query;
+  if (!isWholeMap(field) || !isObject(bool)) return query;
+  const { entry = '' } = resolvePath(field.name);
+  return { bool: { ...bool, inOneEntryOf: entry } };
 }
 
 /** Up to this many clauses, `cross_fields` scores each optional word by its best field. */
@@ -225,11 +237,14 @@ function searchAcross(
   tieBreaker: Json | undefined,
 ): JsonObject {
   const texts = fields.filter(({ comparedAs }) => comparedAs === 'words');
-  const others = fields.filter(({ comparedAs }) => comparedAs !== 'words');
+  // A timestamp may have a space, and `custom.*` finds it only as a whole.
+  const isTimestamp = readTimestamp(words.query) !== undefined;
+  const others = fields.filter((field) => field.comparedAs !== 'words' || (isTimestamp && isWholeMap(field)));
   const singleWords = splitWords(words);
   const needsSeveral = words.operator === 'and' || countsWords(words);
+  const hasSeveralTexts = texts.length > 1 || (texts.some(isWholeMap) && singleWords.length > 1);
   // With optional words, one clause for each field finds the same plans, and keeps a long text within the limits.
-  const splits = texts.length > 1 && (needsSeveral || singleWords.length * texts.length <= maxScoringClauses);
+  const splits = hasSeveralTexts && (needsSeveral || singleWords.length * texts.length <= maxScoringClauses);
   if (!splits) return bestOf(searchEach(words, fields, matchWords, place), tieBreaker);
   if (!words.translation.admit('clauses', place.at, singleWords.length)) return nothing();
   const byWord = singleWords.map((query) =>

@@ -4,7 +4,7 @@ import { entriesPath, hasName, type Scale } from '../../es/entries.ts';
 import type { EntryForms } from '../../es/entry-forms.ts';
 import { toPath } from '../../es/paths.ts';
 import type { Fault } from '../../routes/generated/validators.js';
-import type { Compilation, EntryUse } from './compilation.ts';
+import type { Compilation, EntrySurprise, EntryUse } from './compilation.ts';
 import { inNested } from './compiled-leaves.ts';
 import { toIndexed } from './fields.ts';
 
@@ -22,7 +22,7 @@ interface Check {
 }
 
 /**
- * Reports the names that none of the caller's objects has, and the values that a search skips.
+ * Reports the names that none of the caller's objects has, and the values that a search skips or matches by accident.
  *
  * @param count counts how many of the documents that a query finds match each clause
  */
@@ -46,30 +46,25 @@ export async function adviseOnEntries(
   });
 }
 
-function listChecks({ relation, entry, scale, wordMatches }: EntryUse, forms: EntryForms): Check[] {
+function listChecks({ relation, entry, scale, surprises = [] }: EntryUse, forms: EntryForms): Check[] {
   const objects = `of your ${toPath(relation) || 'plans'}`;
   const unknownName = `names ${entry}, which none ${objects} has; check its spelling`;
-  const checks: Check[] = [
+  const toCheck = ({ query, describe, remedy }: EntrySurprise): Check => ({
+    clause: inNested(entriesPath, { bool: { filter: [hasName(entry), query] } }, 'none'),
+    describe: (count) => (count === 0 ? undefined : `${describe(entry)}, in ${count} ${objects}; ${remedy}`),
+  });
+  return [
     { clause: hasEntry(entry), describe: (count) => (count === 0 ? unknownName : undefined) },
+    ...(scale === undefined ? [] : [toCheck(findValuesOffScale(scale, forms))]),
+    ...surprises.map(toCheck),
   ];
-  const checkSkipped = (query: Query, reason: string, remedy: string) =>
-    checks.push({
-      clause: inNested(entriesPath, { bool: { filter: [hasName(entry), query] } }, 'none'),
-      describe: (count) =>
-        count === 0
-          ? undefined
-          : `skips a value of ${entry} that ${reason}, in ${count} ${objects}; ${remedy}`,
-    });
-  if (scale !== undefined)
-    checkSkipped(forms.lacks(scale), `is not ${scaleNames[scale]}`, 'a terms aggregation lists the values');
-  if (wordMatches !== undefined)
-    checkSkipped(
-      wordMatches,
-      'matches only as a word or in another case',
-      'for words, use match or match_bool_prefix, and for exact texts, add .keyword to the field',
-    );
-  return checks;
 }
+
+const findValuesOffScale = (scale: Scale, forms: EntryForms): EntrySurprise => ({
+  query: forms.lacks(scale),
+  describe: (entry) => `skips a value of ${entry} that is not ${scaleNames[scale]}`,
+  remedy: 'a terms aggregation lists the values',
+});
 
 /** An attribute is looked up in its own field, which an index of an earlier version has, too. */
 function hasEntry(entry: string): Query {

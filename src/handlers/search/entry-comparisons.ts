@@ -30,7 +30,7 @@ export interface Comparison {
 }
 
 /** Returns no clause if there are no values. */
-const listTerms = (field: EntryField, values: FieldValue[]): Query[] =>
+export const listTerms = (field: EntryField, values: FieldValue[]): Query[] =>
   values.length === 0 ? [] : [{ terms: { [toEntryField(field)]: values } }];
 
 const matchAny = (choices: Query[], { boost }: ExactLeaf): Query => ({
@@ -79,12 +79,9 @@ function compareWords(leaf: Leaf): Comparison {
   // Timestamps have words, too, and all of one year share one. So a date finds them by their day instead.
   const isTime = forms !== earlierForms && readInstant(text) !== undefined;
   const filter = [forms.lacks('number'), ...(isTime ? [forms.lacks('date')] : [])];
-  const day =
-    isTime && isDate(text)
-      ? compareRange({ ...leaf, bounds: Object.entries({ gte: text, lte: text }) })
-      : undefined;
+  const day = isTime && isDate(text) ? compareDays(leaf, text, text) : [];
   const words = { bool: { must: [on('words')], filter } };
-  return { query: { dis_max: { queries: [words, whole.query, ...(day ? [day.query] : [])] } } };
+  return { query: { dis_max: { queries: [words, whole.query, ...day] } } };
 }
 
 const comparePattern = ({ isLiteral, on }: Leaf): Comparison => ({
@@ -113,6 +110,12 @@ export function compareRange({
   );
 }
 
+/** Returns a clause for the instants from the beginning of one date to the end of another; none if those are no dates. */
+export function compareDays(leaf: Leaf, first: string, last: string): Query[] {
+  const comparison = compareRange({ ...leaf, bounds: Object.entries({ gte: first, lte: last }) });
+  return comparison === undefined ? [] : [comparison.query];
+}
+
 /** The schema allows no name of a map in the other kinds. */
 export type EntryKind = Exclude<LeafKind, 'multi_match' | 'ids' | 'parent_id' | 'match_all'>;
 
@@ -127,24 +130,3 @@ export const comparisons: Record<EntryKind, (leaf: Leaf) => Comparison | undefin
   fuzzy: comparePattern,
   exists: ({ boost }) => ({ query: { match_all: boost } }),
 };
-
-/** Hardly any word is longer, and a long prefix would be costly to compile again. */
-const possibleWord = /^\S{1,40}$/;
-
-/**
- * In Elasticsearch's default mapping, `term`, `terms`, and `prefix` are compared with single words in lowercase. Returns
- * a query for the entries that match only in that way; undefined if none can.
- */
-export function findWordMatches(kind: EntryKind, leaf: Leaf, { query }: Comparison): Query | undefined {
-  if (leaf.isLiteral || !['term', 'terms', 'prefix'].includes(kind)) return undefined;
-  const words = leaf.values.filter(
-    (value) =>
-      typeof value === 'string' &&
-      possibleWord.test(value) &&
-      (leaf.ignoresCase || value === value.toLowerCase()),
-  );
-  if (words.length === 0) return undefined;
-  return {
-    bool: { filter: kind === 'terms' ? listTerms('words', words) : [leaf.on('words')], must_not: [query] },
-  };
-}

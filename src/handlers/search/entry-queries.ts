@@ -4,31 +4,38 @@ import { entriesPath, hasName, toEntryField } from '../../es/entries.ts';
 import { earlierForms } from '../../es/entry-forms.ts';
 import { anyOf } from '../../es/lists/clauses.ts';
 import { readTimestamp } from '../../es/text-values.ts';
+import { skipTimestamps } from '../../es/timestamp-words.ts';
 import { type Compilation, member } from './compilation.ts';
 import { chooseScoreMode, inNested, renameFields } from './compiled-leaves.ts';
-import {
-  compareExactly,
-  comparisons,
-  type EntryKind,
-  findWordMatches,
-  type Leaf,
-} from './entry-comparisons.ts';
+import { compareExactly, comparisons, type EntryKind, type Leaf } from './entry-comparisons.ts';
+import { findTimestampsOfDays, listSurprises } from './entry-surprises.ts';
 import { listFields } from './fields.ts';
 import { type Clause, readClause } from './kinds.ts';
 import { compileExists, readBoost } from './leaves.ts';
-import { resolvePath } from './resolve-path.ts';
+import { resolvePath, wholeMaps } from './resolve-path.ts';
+
+/** Where a clause on a map is. */
+export interface EntryPlace {
+  readonly at: string;
+  /** The relation of the map's owners. */
+  readonly relation: string;
+  /** Whether an enclosing `bool` has already selected one entry. */
+  readonly isInEntry?: boolean | undefined;
+}
+
+/** On an attribute, these kinds ask for whole values. */
+const equalityKinds: readonly EntryKind[] = ['term', 'terms', 'match'];
 
 /**
- * Returns the query for the documents of a map's owners.
+ * Returns the query for the documents of a map's owners, or with `isInEntry`, for those of its entries.
  *
  * @param compiled the clause, compiled as it is written
- * @param place whose relation is that of the owners
  */
 export function compileEntryLeaf(
   compilation: Compilation,
   clause: Clause,
   compiled: Query,
-  place: { readonly at: string; readonly relation: string },
+  { isInEntry, ...place }: EntryPlace,
 ): Query {
   const [written = ''] = listFields(clause);
   const { entry = '', type, isPart } = resolvePath(written);
@@ -36,16 +43,21 @@ export function compileEntryLeaf(
   const kind = readClause(clause).kind as EntryKind;
   // Only attributes are no parts.
   const isAttribute = !isPart;
+  const isWholeMap = wholeMaps.includes(written);
   const leaf: Leaf = {
     ...readOperand(clause),
     forms: compilation.forms,
-    isLiteral: !isAttribute && type !== 'text',
-    on: (field) => renameFields(compiled, () => toEntryField(field)),
+    isLiteral: isAttribute ? written === `${entry}.keyword` : type !== 'text',
+    on(field) {
+      const query = renameFields(compiled, () => toEntryField(field));
+      return isWholeMap && field === 'words' ? skipTimestamps(query) : query;
+    },
   };
   if (isAttribute && kind !== 'range') {
     const comparison =
       compilation.isPlanSearch && needsEntries(kind, leaf) ? compareExactly(leaf) : undefined;
-    compilation.entries.push({ ...place, entry, scale: comparison?.scale });
+    const surprises = equalityKinds.includes(kind) ? findTimestampsOfDays(leaf) : [];
+    compilation.entries.push({ ...place, entry, scale: comparison?.scale, surprises });
     // An attribute's text is in a field of its own, for which the clause is already compiled. Ignoring its case would
     // also ignore that of the name in front of it.
     const filter = [compileExists({ field: written })];
@@ -65,15 +77,15 @@ export function compileEntryLeaf(
     return { match_none: {} };
   }
   compilation.newestFields.add(written);
-  const wordMatches = findWordMatches(kind, leaf, comparison);
-  compilation.entries.push({ ...place, entry, scale: comparison.scale, wordMatches });
-  return inEntries(entry, comparison.query);
+  const surprises = isWholeMap ? [] : listSurprises(kind, leaf, comparison);
+  compilation.entries.push({ ...place, entry, scale: comparison.scale, surprises });
+  return isInEntry ? comparison.query : inEntries(entry, comparison.query);
 }
 
 /** Whether a clause on an attribute asks for a number or an instant, which the attribute's own field has only as text. */
-function needsEntries(kind: EntryKind, { values, forms }: Leaf): boolean {
+function needsEntries(kind: EntryKind, { values, forms, isLiteral }: Leaf): boolean {
   if (values.some((value) => typeof value === 'number')) return true;
-  const comparesInstants = forms !== earlierForms && ['term', 'terms', 'match'].includes(kind);
+  const comparesInstants = !isLiteral && forms !== earlierForms && equalityKinds.includes(kind);
   return comparesInstants && values.some((value) => readTimestamp(value) !== undefined);
 }
 

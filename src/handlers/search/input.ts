@@ -18,6 +18,8 @@ export type BoolInput = Schemas['BoolClause'] & {
   readonly scoresBest?: true;
   /** With `scoresBest`, the share of the other clauses' scores that is added. */
   readonly tie_breaker?: number;
+  /** A map of the searched objects, such as `custom`. All clauses are on `custom.*` then, and must match the same field. */
+  readonly inOneEntryOf?: string;
 };
 
 /** For `wildcard` and `fuzzy`. */

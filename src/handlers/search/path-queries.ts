@@ -10,7 +10,7 @@ import type { TreeChild } from '../../plan/document/tree.ts';
 import { withBoost } from './boosts.ts';
 import type { Compilation } from './compilation.ts';
 import { chooseScoreMode, inNested, renameFields, type ScoreMode } from './compiled-leaves.ts';
-import { compileEntryLeaf } from './entry-queries.ts';
+import { compileEntryLeaf, type EntryPlace } from './entry-queries.ts';
 import { listFields } from './fields.ts';
 import type { Clause } from './kinds.ts';
 import { readBoost } from './leaves.ts';
@@ -21,6 +21,8 @@ interface PathPlace {
   readonly at: string;
   /** The relation of the enclosing join; undefined outside of any. */
   readonly relation?: string | undefined;
+  /** See `EntryPlace`. */
+  readonly isInEntry?: boolean;
 }
 
 /**
@@ -40,7 +42,11 @@ export function followPaths(
     const { relation } = resolvePath(written);
     const steps = relation === undefined ? [] : listStepsDown(compilation, relation, place);
     compilation.use('clauses', place.at, steps.length);
-    const end = { at: place.at, relation: relation ?? place.relation ?? tree.relation };
+    const end = {
+      at: place.at,
+      isInEntry: place.isInEntry,
+      relation: relation ?? place.relation ?? tree.relation,
+    };
     const query = toIndexedLeaf(compilation, part, compileLeaf(part), end);
     // A plan's own document answers a filter on one of its amounts, so that needs no join in the end.
     const isOwnFilter =
@@ -57,12 +63,7 @@ export function followPaths(
 }
 
 /** Fits a compiled leaf to the documents at the end of its path. */
-function toIndexedLeaf(
-  compilation: Compilation,
-  leaf: Clause,
-  compiled: Query,
-  end: { readonly at: string; readonly relation: string },
-): Query {
+function toIndexedLeaf(compilation: Compilation, leaf: Clause, compiled: Query, end: EntryPlace): Query {
   const { entry, isObject } = resolvePath(listFields(leaf)[0] ?? '');
   if (entry !== undefined) return compileEntryLeaf(compilation, leaf, compiled, end);
   // Other objects show that they exist by their ID.

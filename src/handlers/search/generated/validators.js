@@ -11534,6 +11534,7 @@ function validate732(data, { instancePath = "", parentData, parentDataProperty, 
   validate732.errors = vErrors;
   return errors === 0;
 }
+var schema184 = { "type": "object", "additionalProperties": false, "properties": { "must": { "$ref": "#/$defs/SearchQueries" }, "filter": { "$ref": "#/$defs/SearchQueries" }, "should": { "$ref": "#/$defs/SearchQueries" }, "must_not": { "$ref": "#/$defs/SearchQueries" }, "minimum_should_match": { "type": "integer", "minimum": 0, "maximum": 100 }, "boost": { "$ref": "#/$defs/Boost" }, "scoresBest": { "const": true }, "inOneEntryOf": { "type": "string" }, "tie_breaker": { "type": "number", "minimum": 0, "maximum": 1 } } };
 var wrapper0 = { validate: validate3 };
 function validate736(data, { instancePath = "", parentData, parentDataProperty, rootData = data, dynamicAnchors = {} } = {}) {
   let vErrors = null;
@@ -11628,8 +11629,8 @@ function validate735(data, { instancePath = "", parentData, parentDataProperty, 
   let errors = 0;
   if (data && typeof data == "object" && !Array.isArray(data)) {
     for (const key0 of Object.keys(data)) {
-      if (!(key0 === "must" || key0 === "filter" || key0 === "should" || key0 === "must_not" || key0 === "minimum_should_match" || key0 === "boost" || key0 === "scoresBest" || key0 === "tie_breaker")) {
-        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["must", "filter", "should", "must_not", "minimum_should_match", "boost", "scoresBest", "tie_breaker"] }, message: "must NOT have additional properties" });
+      if (!func0.call(schema184.properties, key0)) {
+        errors = (vErrors ??= []).push({ instancePath, keyword: "additionalProperties", params: { additionalProperty: key0, allowed: ["must", "filter", "should", "must_not", "minimum_should_match", "boost", "scoresBest", "inOneEntryOf", "tie_breaker"] }, message: "must NOT have additional properties" });
       }
     }
     if (data.must !== undefined && func0.call(data, "must")) {
@@ -11688,13 +11689,18 @@ function validate735(data, { instancePath = "", parentData, parentDataProperty, 
         errors = (vErrors ??= []).push({ instancePath: instancePath + "/scoresBest", keyword: "const", params: { allowedValue: true }, message: "must be equal to constant" });
       }
     }
+    if (data.inOneEntryOf !== undefined && func0.call(data, "inOneEntryOf")) {
+      if (typeof data.inOneEntryOf !== "string") {
+        errors = (vErrors ??= []).push({ instancePath: instancePath + "/inOneEntryOf", keyword: "type", params: { type: "string" }, message: "must be string" });
+      }
+    }
     if (data.tie_breaker !== undefined && func0.call(data, "tie_breaker")) {
-      let data7 = data.tie_breaker;
-      if (typeof data7 == "number" && isFinite(data7)) {
-        if (data7 > 1 || isNaN(data7)) {
+      let data8 = data.tie_breaker;
+      if (typeof data8 == "number" && isFinite(data8)) {
+        if (data8 > 1 || isNaN(data8)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/tie_breaker", keyword: "maximum", params: { comparison: "<=", limit: 1 }, message: "must be <= 1" });
         }
-        if (data7 < 0 || isNaN(data7)) {
+        if (data8 < 0 || isNaN(data8)) {
           errors = (vErrors ??= []).push({ instancePath: instancePath + "/tie_breaker", keyword: "minimum", params: { comparison: ">=", limit: 0 }, message: "must be >= 0" });
         }
       } else {

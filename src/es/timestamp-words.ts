@@ -1,0 +1,17 @@
+/**
+ * The index splits a timestamp into words like any text, so `30` matches the minute of 2026-08-14T09:30:00Z. An index of
+ * 1.5.0 does not know the types of values. These queries are valid there, too, but recognize no timestamp.
+ */
+import type { Query } from './client.ts';
+import { toEntryField } from './entries.ts';
+import { currentForms } from './entry-forms.ts';
+
+/** Matches the entries with only dates and timestamps. In a mixed list, the index cannot tell which value has a word. */
+export const hasOnlyInstants: Query = {
+  bool: { filter: [{ term: { [toEntryField('types')]: 'date' } }], must_not: [currentForms.lacks('date')] },
+};
+
+/** Keeps a query for the words of entries from matching the parts of timestamps. */
+export const skipTimestamps = (byWords: Query): Query => ({
+  bool: { must: [byWords], must_not: [hasOnlyInstants] },
+});
