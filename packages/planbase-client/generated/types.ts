@@ -331,7 +331,7 @@ export interface paths {
         put?: never;
         /**
          * Get the next page of a scroll
-         * @description Takes the previous page's `_scroll_id` as `scroll_id`, and optionally a new duration as `scroll`. A page may be shorter than `size`, but is empty only at the end. Each page renews the snapshot, for at most an hour in all.
+         * @description Takes the previous page's `_scroll_id` as `scroll_id`, and optionally a new duration as `scroll`. Always send the newest ID, because the same ID gives the same page again. Once a scroll's first ID has delivered hits, it can be repeated once, with a warning, and then gets 410. A page that would be too large has fewer hits than `size`, and a warning. A page is empty only at the end. Each page renews the snapshot, for at most an hour in all.
          */
         post: operations["continueScroll"];
         /**
@@ -6267,7 +6267,7 @@ export interface components {
                 "application/vnd.elasticsearch+json": components["schemas"]["ElasticFailure"];
             };
         };
-        /** @description The snapshot of a scroll or a point in time has expired, was closed, or is lost. */
+        /** @description The snapshot of a scroll or a point in time has expired, was closed, or is lost, or a scroll's first ID was repeated too often. */
         ElasticGone: {
             headers: {
                 [name: string]: unknown;
@@ -6749,7 +6749,7 @@ export interface operations {
                 custom?: string[];
                 /** @description Sorts by this custom field, in place of `sort`; `-` means descending. Plans without it come last, and ties are sorted by `objectId`. Requires a token. */
                 customSort?: string;
-                /** @description Whether `q` also finds the words in a plan's custom fields. Requires a token. */
+                /** @description Whether `q` also finds the words in a plan's custom fields, but not the parts of timestamps. Requires a token. */
                 customWords?: components["schemas"]["CustomWords"];
             };
             header?: {
