@@ -42,8 +42,10 @@ export const layout: Layout = {
 };
 
 /** A plan is in the catalog if it meets all of these. They stay on the server, so they can use private fields. */
-export const conditions: ElasticsearchQuery[] = [
-  { exists: { field: 'planName' } },
+export const conditions: ElasticsearchQuery[] = [{ exists: { field: 'planName' } }];
+
+/** A plan must meet these, too. Only Marketplace plans have their fields, so the server does not warn if no plan does. */
+export const marketplaceConditions: ElasticsearchQuery[] = [
   // A Marketplace plan has up to seven variants with the same name. This leaves 01, the on-exchange one.
   { bool: { must_not: { terms: { 'attributes.variant': ['00', '02', '03', '04', '05', '06'] } } } },
   { bool: { must_not: { term: { 'attributes.dentalOnly': 'Yes' } } } },

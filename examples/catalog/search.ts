@@ -1,6 +1,7 @@
 /** Searchkit translates between InstantSearch and Planbase, with only the fields of catalog.ts. */
 import Searchkit, { type SearchRequest, type SearchSettingsConfig } from 'searchkit';
-import { conditions, layout } from './catalog.ts';
+import { conditions, layout, marketplaceConditions } from './catalog.ts';
+import { withTextKeys } from './facets.ts';
 import { highlightMark, listShownFields, toIndexName } from './layout.ts';
 import { type Planbase, sendSearches } from './planbase.ts';
 import { readRequests } from './requests.ts';
@@ -19,13 +20,20 @@ const settings: SearchSettingsConfig = {
 };
 
 /** Answers the JSON that a browser sent. */
-export function search(planbase: Planbase, body: unknown, onWarning?: (warning: string) => void) {
+export function search(
+  planbase: Planbase,
+  body: unknown,
+  filters = [...conditions, ...marketplaceConditions],
+  onWarning?: (warning: string) => void,
+) {
+  const msearch = async (requests: SearchRequest[]) =>
+    (await sendSearches(planbase, requests.map(toSearch), onWarning)).map(withTextKeys);
   const searchkit = new Searchkit({
-    connection: { msearch: (requests) => sendSearches(planbase, requests.map(toSearch), onWarning) },
+    connection: { msearch },
     search_settings: settings,
   });
   return searchkit.handleInstantSearchRequests(readRequests(layout, body), {
-    getBaseFilters: () => conditions,
+    getBaseFilters: () => filters,
     getQuery: (text) => matchEveryWord(text, layout.searched),
   });
 }
@@ -48,6 +56,10 @@ export async function tryFields(planbase: Planbase): Promise<Set<string>> {
     numericFilters: layout.ranges.map(({ field }) => `${field}>=0`),
   };
   for (const sort of layout.sorts)
-    await search(planbase, [{ indexName: toIndexName(sort), params }], (warning) => warnings.add(warning));
+    await search(planbase, [{ indexName: toIndexName(sort), params }], conditions, (warning) =>
+      warnings.add(warning),
+    );
+  // This search has the Marketplace conditions, too, so that an invalid one prevents the start.
+  await search(planbase, [{ indexName: toIndexName(layout.sorts[0]) }]);
   return warnings;
 }

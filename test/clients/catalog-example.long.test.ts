@@ -54,14 +54,14 @@ await Promise.all([
   writePlan(
     'cedar',
     500,
-    { planName: 'Cedar Choice', planType: 'PPO' },
-    { network: 'Lakeside', starRating: 4, telehealth: true },
+    { planName: 'Cedar Choice', planType: 'PPO', validFrom: '2026-01-01' },
+    { network: 'Lakeside', starRating: 4, tier: 4, telehealth: true },
   ),
   writePlan(
     'willow',
     3_000,
     { planName: 'Willow Basic', planType: 'EPO' },
-    { network: ['North', 'South'], starRating: 4.5, telehealth: false },
+    { network: ['North', 'South'], starRating: 4.5, tier: '4', telehealth: false },
   ),
   writePlan(
     'markup',
@@ -345,6 +345,26 @@ test('a token is renewed before it expires', async () => {
     const { status } = await search({}, base);
     return status === 200 && tokens.at(-1) !== first;
   });
+});
+
+test.each([
+  ['validFrom', '2026-01-01', 1],
+  ['custom.tier', '4', 2],
+])('a facet of %s shows %s, and counts the plans that checking it finds', async (field, value, count) => {
+  const base = await startCatalog(customer.env, `layout.facets.push({ field: '${field}', label: 'Added' })`);
+  const { text } = await search({ facets: [field], facetFilters: [[`${field}:${value}`]] }, base);
+  const { facets, nbHits } = JSON.parse(text).results[0];
+  expect({ facets, nbHits }).toEqual({ facets: { [field]: { [value]: count } }, nbHits: count });
+});
+
+test('the start warns about a misspelled condition, but not about those for Marketplace plans', async () => {
+  const folder = copyCatalog("conditions.push({ term: { 'custom.stag': 'live' } })");
+  const script = `
+    import { connectToPlanbase } from './planbase.ts';
+    import { tryFields } from './search.ts';
+    console.log(...(await tryFields(await connectToPlanbase())));`;
+  const warnings = await Bun.$`${process.execPath} -e ${script}`.cwd(folder).env(customer.env).text();
+  expect(warnings.match(/names [\w.]+/g)).toEqual(['names custom.stag']);
 });
 
 test('without settings, the catalog finds the local instance', async () => {
