@@ -43,7 +43,8 @@ const failShard = (type: string) => ({
 const fullQueue = 'es_rejected_execution_exception';
 const tooLarge = failSearch(400, 'too_many_clauses');
 
-const withTypos = { match: { planName: { query: 'golt', fuzziness: 'AUTO' } } };
+/** Two words make the search wait for a turn anyway, so it gets the fast typos with one shard and with three. */
+const withTypos = { match: { planName: { query: 'golt crutchez', fuzziness: 'AUTO' } } };
 /** Has typos, a word with other forms, and a join, so that every attempt differs from the others. */
 const toQuery = (text: string) => ({
   bool: {
