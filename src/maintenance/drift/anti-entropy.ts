@@ -24,7 +24,7 @@ import { repairOutdatedPlans } from './outdated-plans.ts';
  * continues from the last stored position.
  */
 const maxTickMs = 5_000;
-/** Buckets that are audited because they are always changing: an audit reads all their documents. */
+/** Maximum number of always-changing buckets that one check audits, because an audit reads all their documents. */
 const maxChanging = 16;
 /** Maximum time until a failed check is repeated. */
 const maxRetryMs = 30_000;
@@ -41,7 +41,7 @@ export function runAntiEntropy(deps: AntiEntropyDeps, signal: AbortSignal): Prom
   const { store, mappings, antiEntropyMs } = deps;
   const changing = new Set<number>();
   const rounds = { lease: 'antiEntropy', everyMs: Math.min(antiEntropyMs / 2, maxTickMs) };
-  // A failed check stores no time, but has taken as much of Elasticsearch as others.
+  // A failed check stores no time in Redis, but loads Elasticsearch like any other, so this delays the next one.
   let nextMs = 0;
   let isFirstRound = true;
   return runUnderLease(deps, rounds, signal, async () => {
