@@ -1,4 +1,7 @@
-/** Compares the model of the expected cost with the actuarial values that insurers have filed. It never fails an import. */
+/**
+ * Compares the expected-cost model with the actuarial values (the share of costs that a plan pays) that insurers have
+ * filed. The comparison never fails an import.
+ */
 import { count } from '../../src/lib/count.ts';
 import { withoutVariant } from '../../src/plan/id.ts';
 import type { Plan } from '../../src/plan/types.ts';
@@ -7,18 +10,23 @@ import { toPlanCard } from '../rules/rating/rate-card.ts';
 import { type Decision, toLabel } from './decision.ts';
 import type { Finding } from './layout.ts';
 
-/** In percentage points. The model is within this distance for all 126 real designs that it was tested on. */
+/**
+ * The outlier threshold, in percentage points. The model is within it for all 126 real plan designs that were tested.
+ */
 const maxDistance = 5;
 /**
- * Skips plans that lack prices for more than a few rare services. Their distance would reflect the model's assumed prices,
- * not how the files were read.
+ * Skips plans that lack prices for more than a few rare services. Their distance would reflect the model's assumed
+ * prices, not how the files were read.
  */
 const minPricedShare = 0.95;
 
 const toPercent = (share: number): string => `${(100 * share).toFixed(1)}%`;
 
 export class ActuarialValues {
-  /** By the plan's ID without a variant. Variants with the same design have the same distance, which counts once. */
+  /**
+   * The distances between modeled and filed values, by the plan's ID without its variant suffix. Variants with the same
+   * design have the same distance, which counts once.
+   */
   readonly #distances = new Map<string, Set<number>>();
   /** For each plan, the variant that is furthest off. */
   readonly #outliers = new Map<string, { readonly distance: number; readonly text: string }>();

@@ -9,13 +9,13 @@ export interface Base {
   readonly plan: Plan;
   /** The note for a value that is kept because it was edited after this version. */
   readonly since: Note;
-  /** Whether it is known to have nobody's edits. */
+  /** Whether `plan` is known to be free of manual edits. */
   readonly isClean?: true;
-  /** The version that the file is a copy of, if the file may revert the edits since then. */
+  /** The version that the file was exported from. Set only if the import may revert the edits made since then. */
   readonly exported?: Plan;
 }
 
-/** Returns a note instead if the plan must stay as it is. */
+/** Returns the base for a three-way merge, or a note that says why the stored plan must stay unchanged. */
 export function findBase(
   stated: StatedPlan,
   newest: NewestPlan,
@@ -50,8 +50,9 @@ async function findImportedBase(
 }
 
 /**
- * Returns the revision that a file was exported from. People edit and import the same file repeatedly, and scripts restore
- * old ones, so if nobody else has changed the plan since, this is the newest revision, unless the rules keep edits.
+ * Returns the revision that a file was exported from. If only the importing user has changed the plan since then,
+ * returns the newest revision instead, unless `keepsEdits` is set. The reason is that people edit and import the same
+ * file repeatedly, and scripts restore old files.
  */
 async function findExportedBase(
   { objectId, revision, whole }: StatedPlan,

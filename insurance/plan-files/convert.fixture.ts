@@ -13,7 +13,7 @@ export async function convertFiles(files: Readonly<Record<string, string | Uint8
   return { plans, said };
 }
 
-/** The same, but the plans may be invalid. Also returns the IDs of those that lack a required value. */
+/** Like `convertFiles`, but the plans may be invalid. Also returns the IDs of plans that lack a required value. */
 export async function convertUnchecked(
   files: Readonly<Record<string, string | Uint8Array>>,
   needsPlan = false,

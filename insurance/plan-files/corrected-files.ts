@@ -20,11 +20,13 @@ export class CorrectedFiles {
   readonly #rules: Rules | undefined;
   readonly #scope: Scope;
   readonly #wholeIds = new Set<string>();
-  /** Stored plans that the files lack, with whether that is certain. */
+  /** The stored plans that the files lack. `isCertain` is false if a row with an unreadable ID could be that plan. */
   readonly absent: (readonly [objectId: string, isCertain: boolean])[] = [];
-  /** How markets would get worse if the files were treated as complete. Empty if the rules confirm that. */
+  /**
+   * How markets would get worse if the files were treated as complete. Empty if `removesMissing` accepts such losses.
+   */
   readonly #doubts: string[] = [];
-  /** What the files say before their listings. */
+  /** The renewals and ZIP codes, which are read before the lists of plans. */
   readonly #facts: MarketFact[] = [];
   #landscapes: Origin['landscapes'] = [];
 
@@ -120,7 +122,10 @@ export class CorrectedFiles {
     return { ...common, kind: 'deleted', revision: newest.revision, notes: [], remarks };
   }
 
-  /** An absent plan counts as withdrawn, unless it was edited. That one stays, and must not block every later import. */
+  /**
+   * For the comparison, treats an absent plan as deleted unless it was edited. An edited plan stays stored, so counting
+   * it as lost would block every later import.
+   */
   async #assumeWithdrawn(objectId: string): Promise<Decision | undefined> {
     const decision = await this.withdraw(objectId, true);
     return decision && decision.notes[0]?.remedy !== 'overwrite'

@@ -76,7 +76,7 @@ export async function decideNew(
 }
 
 function addWarnings(decision: Decision, stated: StatedPlan, former: Plan | undefined): Decision {
-  // If a plan is sent as a new one, the API keeps the stored plan.
+  // A `new` decision edits nothing: the write is create-only, so the API keeps the stored plan.
   const edited = decision.kind === 'new' ? undefined : decision.plan;
   const warnings = former && stated.listWarnings?.(former, edited);
   return warnings?.length ? { ...decision, warnings } : decision;
@@ -129,8 +129,8 @@ async function toNew(
 }
 
 /**
- * Decides about a plan that may be stored. It then gets only what the files change: since the revision in a table, since
- * the last import of CMS files, or else since now.
+ * Decides what to do with a plan that may already be stored. A stored plan gets only the files' changes relative to a
+ * base: the revision that a table names, the last import of CMS files, or else the current version.
  */
 export async function decide(
   stated: StatedPlan,
@@ -179,7 +179,7 @@ function toKept(former: Plan, cells: readonly UnreadableCell[], note: Note): Dec
   return { objectId, label: toLabel(objectId, former), former, kind: 'kept', cells, notes };
 }
 
-/** @param filed the plan as the files alone give it */
+/** @param filed the plan built from the files alone, without stored values */
 function update(
   stated: StatedPlan,
   base: Base,
@@ -226,9 +226,13 @@ function update(
 const losesValues = ({ premiums: _from, ...from }: Plan, { premiums: _to, ...to }: Plan): boolean =>
   findChanges(from, to).changes.some((change) => change.to === undefined);
 
-/** Applies the changes from `base` to `mine` to the newest plan, and describes the values that still differ from the files. */
+/**
+ * Applies the changes from `base` to `mine` to the newest plan, and describes the values that still differ from the
+ * files.
+ */
 function keepEdits(stated: StatedPlan, base: Base, mine: Plan, newest: Plan, rules: Rules) {
-  // A price that the same table has changed and changed back is left in the table's wording.
+  // Wording is ignored here, because a price that the same table has changed and changed back keeps the table's
+  // wording.
   const merge = base.since.isRevertible ? mergeIgnoringWording : mergePlans;
   const { plan, conflicts } = merge(base.plan, mine, newest);
   const said = mergeStated(stated, plan, { ...rules, isConfirmed: true }).plan;
@@ -237,7 +241,8 @@ function keepEdits(stated: StatedPlan, base: Base, mine: Plan, newest: Plan, rul
   );
   const staying = conflicts.map(({ path, theirs, mine: file }) => ({ path, from: theirs, to: file }));
   const describe = (changes: readonly Change[]) => describeRevisions(newest, [changes]).flat();
-  // Also reports values that were imported and then changed back in the same file, which would otherwise be kept silently.
+  // Also reports values that were imported and then changed back in the same file, which would otherwise be kept
+  // silently.
   return rules.overwrites && !base.since.isRevertible
     ? { plan, conflicts, lines: describe(staying), newer: describe(others) }
     : { plan, conflicts, lines: describe([...staying, ...others]), newer: [] };

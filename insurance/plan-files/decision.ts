@@ -15,7 +15,9 @@ export const maxConcurrent = 6;
 
 /** Looks up the stored versions of a table's plans. */
 export interface StoredPlans {
-  /** Returns the revision of a stored plan, and whether it is the same as in the file; undefined if it is not stored. */
+  /**
+   * Returns the revision of a stored plan, and whether it is the same as in the file; undefined if it is not stored.
+   */
   find(
     objectId: string,
     plan: Plan | undefined,
@@ -32,7 +34,7 @@ export interface StoredPlans {
   readDeclaration(market: MarketName): Promise<MarketDeclaration | undefined>;
   /** Lists the organization's plans of some states and years. Absent where that would take too long. */
   list?(selection: Selection): AsyncIterable<StoredPlan>;
-  /** Returns the IDs of all stored plans in these series. */
+  /** Returns the IDs of all stored plans in these series (plans with the same year, state, insurer, and source). */
   listSeries?(series: readonly Series[]): Promise<readonly string[]>;
   /** Announces which plans will be asked for, so that they can be read together. */
   expect?(selection: Selection): void;
@@ -62,11 +64,11 @@ export interface Decision {
   /** Cells that cannot be used. */
   readonly cells: readonly UnreadableCell[];
   readonly notes: readonly Note[];
-  /** What happens to the plan beyond what its own rows say. Unlike notes, these are not faults. */
+  /** Side effects on the plan, such as getting another variant's rates. Unlike `notes`, these are not problems. */
   readonly remarks?: readonly string[];
   /** What a catalog's row may do to the stored plan by mistake. The import sums these up at its end. */
   readonly warnings?: readonly RowWarning[];
-  /** Values that stay although the file has others, because it has not changed them since the export. */
+  /** Stored values that were edited after the export. They stay, because the file still has the exported values. */
   readonly newer?: readonly ChangeLine[];
   /** The changes that replace what was edited after the export. */
   readonly reverted?: readonly ChangeLine[];

@@ -39,7 +39,7 @@ export function settle(
 export const toMarketPath = ({ org, state, planYear }: MarketName): string =>
   `/v1/markets/${encodeURIComponent(state)}/${planYear}?${new URLSearchParams({ org })}`;
 
-/** Clears a market's benchmark plans, so that no benchmark is chosen from a half-finished import. */
+/** Clears a market's benchmark plans, so that no tax credit is calculated from a half-finished import. */
 export const toWithdrawal = (market: MarketName): Declaration => ({ market, body: { benchmarkPlans: [] } });
 
 /** Clears the publisher, the date and the result of the landscape check, which are outdated once plans change. */
@@ -92,7 +92,7 @@ function describeSources(sources: Sources): string {
 
 interface BenchmarkPlan {
   readonly kind: 'silver' | 'dental';
-  /** Empty for the whole state, and if they are unknown. */
+  /** Empty if the plan is sold statewide, or if its counties are unknown. */
   readonly counties: readonly string[];
 }
 
@@ -157,7 +157,9 @@ export class Declarations {
     return market?.isWhole && countsTowardBenchmark(findKind(plan)) ? market.name : undefined;
   }
 
-  /** ZIP codes are stored with a plan year, which their file does not have. */
+  /**
+   * Whether the import has ZIP codes but no market. They are stored by plan year, which their own file does not have.
+   */
   get lacksYears(): boolean {
     return this.#zipCodes.size > 0 && this.#markets.size === 0;
   }
@@ -171,7 +173,10 @@ export class Declarations {
     this.#open(name);
   }
 
-  /** Benchmarks come first: they were cleared before the import, and must be restored even if the API refuses a later list. */
+  /**
+   * Benchmarks come first: they were cleared before the import, and must be restored even if the API refuses a later
+   * list.
+   */
   *list(): Generator<Declaration> {
     for (const { name: market, benchmarkPlans, isWhole } of this.#markets.values())
       if (isWhole) yield { market, body: { benchmarkPlans: groupPlans(benchmarkPlans) } };
@@ -190,7 +195,10 @@ export class Declarations {
   }
 }
 
-/** Which markets are whole: those that CMS files list, all that have plans in the import, or none. */
+/**
+ * Which markets to declare complete: those that CMS files list (`listed`), all that have plans in the import (`whole`),
+ * or none (`extract`).
+ */
 export type Scope = 'listed' | 'whole' | 'extract';
 
 function groupPlans(plans: ReadonlyMap<string, BenchmarkPlan>): Part<'benchmarkPlans'> {
@@ -206,7 +214,7 @@ function groupPlans(plans: ReadonlyMap<string, BenchmarkPlan>): Part<'benchmarkP
   );
 }
 
-/** The crosswalk file has a row for each county, or for each ZIP code of a part of one. */
+/** Merges equal renewals. The crosswalk file has a row for each county, or for each ZIP code of a partial county. */
 function groupRenewals(renewals: readonly Renewal[]): Part<'crosswalk'> {
   const groups = groupBy(renewals, ({ from, to, ageOffTo, reason, county, zipCode }) =>
     JSON.stringify([from, to, ageOffTo, reason, zipCode === undefined ? '' : county]),

@@ -1,4 +1,6 @@
-/** What every writer sends about markets: withdrawals before its plans, and declarations after them. */
+/**
+ * Updates a market's metadata around a write of plans: "withdrawals" clear it first, and "declarations" set it after.
+ */
 
 import { type Send, toFailure } from '../../src/client/writes/send.ts';
 import { canonical } from '../../src/lib/json/canonical.ts';
@@ -19,8 +21,8 @@ export interface MarketWrites {
 }
 
 /**
- * Whether a table or JSON that changes a market must withdraw its sources. A market that was checked against the
- * landscape file keeps that result, and its quotes say themselves what was edited.
+ * Whether an import of a table or JSON must clear the declared sources of a market that it changes. A market that was
+ * checked against CMS's landscape file keeps that result, because its quotes point out later edits themselves.
  *
  * @param sources undefined if the caller may not read them
  */
@@ -36,7 +38,7 @@ export async function declare(send: Send, { market, body }: Declaration): Promis
   return response.headers.get('change-token') ?? undefined;
 }
 
-/** Removes each declaration that was sent, so that the rest can follow after a failure. */
+/** Sends the declarations, and removes each from `queue` once it is sent, so that a retry sends only the rest. */
 export async function declareAll(
   send: Send,
   queue: Declaration[],
@@ -67,7 +69,7 @@ export async function compareMarkets(
     const before = Object.fromEntries(parts.map((part) => [part, stored[part] ?? []]));
     if (!withdrawn.has(toKey(declaration)) && canonical(before) === canonical(body)) continue;
     if (declared.has(toKey(declaration))) changed.push(declaration);
-    // Declaring a plan takes it off the optional ones.
+    // Declaring a benchmark plan removes it from `optionalPlans`, so the undo must restore that list, too.
     const optional = body.benchmarkPlans && { optionalPlans: stored.optionalPlans ?? [] };
     // The former sources hold only if all plans are restored.
     former.push({

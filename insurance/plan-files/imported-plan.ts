@@ -26,9 +26,9 @@ export const isFromCms = ({ attributes }: Pick<Plan, 'attributes'>): boolean =>
   attributes?.['source'] === 'cms-puf';
 
 /**
- * Returns undefined while the history is not available.
+ * Reconstructs a plan as CMS imports alone would have left it. Returns undefined while the history is not available.
  *
- * @param subject who imports now
+ * @param subject the user who runs the current import
  */
 export async function readImportedPlan(
   newest: NewestPlan,
@@ -48,10 +48,12 @@ export async function readImportedPlan(
     const what = missing ? `revision r${missing}` : `the revisions before r${oldest.revision}`;
     return { plan: undefined, editor: undefined, gap: `its history lacks ${what}, so it may have edits` };
   }
-  // Up to c89f9deb, imports gave no reason. Only an account that created a plan could import it again.
+  // Up to commit c89f9deb, before 1.0.0, imports sent no `Change-Reason`. They are recognized by their account instead,
+  // since only the account that created a plan could import it again.
   const isOwnImport = ({ operation, actor }: RevisionSummary) =>
     !isCmsImport(first) && operation !== 'patch' && actor === subject && first.actor === subject;
-  // What the undo of an import brings back is only known with the revision before that import.
+  // The undo of an import counts as an import only if the history has the revision before the undone import, which
+  // shows what the undo restored.
   const isKnown = (each: RevisionSummary) => !isLinkedUndo(each) || findUndone(history, each) > 0;
   const isImport = (each: RevisionSummary) =>
     (isCmsImport(each) ? isKnown(each) : isOwnImport(each)) ||
@@ -65,11 +67,14 @@ export async function readImportedPlan(
   return { plan: await replayImports(history, isImport, read), editor };
 }
 
-/** Returns the position of the first revision that another undoes; -1 if there is none. */
+/** Returns the index of the first revision that `undo` reverses; -1 if there is none. */
 const findUndone = (history: readonly RevisionSummary[], undo: RevisionSummary): number =>
   history.findIndex((each) => undoes(undo, each));
 
-/** Leaves out what a clean import has replaced, unless an undo has reached back to it. Returns none after a gap. */
+/**
+ * Drops the revisions before the last clean import (one that left no manual edits), unless a later undo reverses that
+ * import or an earlier one. Returns an empty list if the start of the history is missing.
+ */
 function fromBeginning(history: readonly RevisionSummary[]): readonly RevisionSummary[] {
   let reached = history.length;
   for (const [at, each] of [...history.entries()].reverse()) {
@@ -94,7 +99,8 @@ async function replayImports(
     if (at < firstEdit) continue;
     if (isClean(each)) plan = await read(at);
     else if (isImport(each)) {
-      // The undo of an import also brings back the edits that it has overwritten.
+      // The undo of an import also restores the edits that the import overwrote, so the replayed versions are used
+      // here.
       const undone = isLinkedUndo(each) ? findUndone(history, each) : -1;
       const [before, after] =
         undone > 0

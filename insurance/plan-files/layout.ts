@@ -11,7 +11,7 @@ import type { StatedPlan } from './stated-plan.ts';
 export interface Layout {
   /** Completes "plans.csv is …". */
   readonly name: string;
-  /** Whether it states plans. One import takes them from one layout. */
+  /** Whether the layout contains plans. All plans of one import must come from one layout. */
   readonly hasPlans: boolean;
   /** What the history gives as the reason for the changes of an import. */
   readonly reason?: string;
@@ -39,11 +39,11 @@ export interface ReadOptions {
   readonly needsPlan?: boolean | undefined;
   /** Whether there are stored plans that a landscape file by itself could check. */
   readonly hasStore?: boolean | undefined;
-  /** Called only if CMS rates come without their plans. Undefined if stored plans may not change. */
+  /** Lists stored plans, for CMS rates that come without their plans. Undefined if stored plans may not change. */
   readonly listStored?:
     | ((selection: Selection) => AsyncIterable<StoredPlan> | Iterable<StoredPlan>)
     | undefined;
-  /** Called with the states and years of all listings, before the first. */
+  /** Called with the states and years of all `Listing` items, before the first one is yielded. */
   readonly onMarkets?: ((selection: Selection) => void) | undefined;
   /** Returns a stored plan, by default at its newest revision. Undefined if stored plans may not change. */
   readonly readPlan?: ((objectId: string, revision?: number) => Promise<Plan | undefined>) | undefined;
@@ -54,7 +54,7 @@ export interface ReadOptions {
 export type Item = { readonly kind: 'plan'; readonly plan: StatedPlan } | Finding | MarketFact | Origin;
 
 export type Finding =
-  /** A cell that belongs to no single plan; those of a plan come with its conversion. The import fails. */
+  /** An unreadable cell that belongs to no single plan. (A plan's cells are reported with it.) The import fails. */
   | { readonly kind: 'cell'; readonly cell: UnreadableCell }
   /** Something that is missing from the result, such as the rates of a plan. The import fails. */
   | { readonly kind: 'gap'; readonly text: string }
@@ -67,7 +67,9 @@ export type Finding =
       readonly isWarning?: true;
     };
 
-/** Says that the files are from CMS. It comes first, and its contents are complete before the first plan. */
+/**
+ * Marks the files as coming from CMS. This item is yielded first, and is filled in before the first plan is yielded.
+ */
 export interface Origin {
   readonly kind: 'origin';
   readonly dates: ImportDates;
@@ -86,13 +88,17 @@ export interface Listing {
   readonly plans: readonly ListedPlan[];
   /** False if a row has no readable plan ID. */
   readonly isComplete: boolean;
-  /** Each converts one of the plans ahead of its turn, to compare the market before anything is written. */
+  /**
+   * One function for each plan, which converts it early, so that the market can be compared before anything is written.
+   */
   readonly readers: readonly (() => StatedPlan)[];
 }
 
 export interface ListedPlan {
   readonly objectId: string;
-  /** What it counts as for the benchmark, or may count as because a cell is unreadable. Undefined for other plans. */
+  /**
+   * The plan's role in the benchmark for tax credits, or its possible role if a cell is unreadable. Undefined for none.
+   */
   readonly benchmark: 'silver' | 'dental' | undefined;
   /** The counties of its service area. Undefined for the whole state, and if they are not known. */
   readonly counties: readonly string[] | undefined;
@@ -124,6 +130,9 @@ export interface Renewal {
   readonly county: string;
   /** Undefined for the whole county. */
   readonly zipCode: string | undefined;
-  /** `ReasonForCrosswalk`: 0 same id; 1 new id; 2 same product; 3, 6, 7 another product; 8 another insurer; 4, 5, 10 ended. */
+  /**
+   * `ReasonForCrosswalk`: 0 same id; 1 new id; 2 same product; 3, 6, 7 another product; 8 another insurer; 4, 5, 10
+   * ended.
+   */
   readonly reason: number;
 }

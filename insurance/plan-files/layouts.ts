@@ -13,7 +13,9 @@ import { requiredColumns } from './table/columns.ts';
 import { simpleTables } from './table/layout.ts';
 import { explainUnreadLayout } from './unread-layouts.ts';
 
-/** A table gets the first layout that matches. Simple tables come first, because their extra columns may have any name. */
+/**
+ * A table gets the first layout that matches. Simple tables come first, because their extra columns may have any name.
+ */
 const layouts: readonly Layout[] = [simpleTables, cmsFiles];
 
 const hasNoHeader = `has no header with the columns ${requiredColumns.join(', ')}.`;
@@ -47,7 +49,10 @@ export async function openFiles(
   }
 }
 
-/** Excel saves "CSV" in Windows-1252. That is a guess, so it is made only for a company's own sheet, as for a census. */
+/**
+ * Retries the files as Windows-1252, in which Excel saves "CSV." The encoding is a guess, so it is accepted only for a
+ * company's own sheet, as it is for an employee census.
+ */
 async function openWindowsCatalog(
   files: readonly NamedFile[],
   choices: ColumnChoices,
@@ -61,7 +66,7 @@ async function openWindowsCatalog(
       notes.push(`${nameOf(file)} is not in UTF-8, so it is read as Windows-1252. Check names with accents.`);
   }
   const opened = notes.length > 0 ? await openUnicode(inUnicode, choices) : undefined;
-  // An export that was saved this way has a question mark for each character that Windows-1252 lacks.
+  // Refuses a Planbase export, in which each character that Windows-1252 lacks would have become a question mark.
   if (opened?.columns === undefined || opened.columns.some(({ headers }) => headers.includes('objectId')))
     return undefined;
   return {
@@ -97,7 +102,7 @@ interface OpenedFile {
   readonly tables: readonly Table[];
 }
 
-/** Adds to the refusal of a header that the table can also be read as a catalog. */
+/** Wraps files so that their errors also suggest reading the table as a catalog, with one row per plan. */
 function offerCatalog(files: PlanFiles): PlanFiles {
   return {
     ...files,
@@ -152,7 +157,7 @@ function openLayouts(files: readonly OpenedFile[]): PlanFiles | undefined {
 }
 
 function findLayout(table: Table): Layout | undefined {
-  // CMS files have columns for services, too.
+  // A CMS file can look like an unsupported layout, because it also has columns that are named after services.
   if (explainUnreadLayout(table) !== undefined) return cmsFiles.matches(table) ? cmsFiles : undefined;
   return layouts.find((layout) => layout.matches(table));
 }

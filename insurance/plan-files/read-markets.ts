@@ -4,9 +4,9 @@ import { type DeclaredPlans, listBenchmarkGroups } from '../rules/rating/declara
 import type { MarketName } from './declarations.ts';
 
 export interface MarketReader {
-  /** With its `optionalPlans`. */
+  /** Reads a market's declaration, including its `optionalPlans`. */
   readDeclaration(market: MarketName): Promise<DeclaredPlans | undefined>;
-  /** Returns those that exist. */
+  /** Leaves out the plans that do not exist. */
   readPlans(objectIds: readonly string[]): Promise<readonly Plan[]>;
 }
 

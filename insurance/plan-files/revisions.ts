@@ -20,24 +20,26 @@ export interface NewestPlan extends RevisionSummary {
 
 export type RevisionSummary = Schemas['RevisionSummary'];
 
-/** The `Change-Reason` of an import from CMS files. Later imports recognize it in the history, so it must not change. */
+/**
+ * The `Change-Reason` of an import from CMS files. Later imports recognize it in the history, so it must not change.
+ */
 export const cmsReason = 'Imported from the CMS Public Use Files';
 
-/** The undo of such an import counts, too: it brings back the values of earlier files, and is nobody's edit. */
+/** Whether a revision is a CMS import or its undo, which restores the values of earlier files and is no manual edit. */
 export const isCmsImport = ({ statedByClient }: RevisionSummary): boolean =>
   withoutUndo(statedByClient?.reason ?? '') === cmsReason;
 
 /** The marks that an import puts on its writes. They are stored in the history, so they must not change. */
 export type Mark =
-  /** The plan has nobody's edits, so a later import of CMS files needs no earlier revision. */
+  /** The plan has no manual edits, so a later import of CMS files needs no earlier revision. */
   | 'clean'
-  /** The plan's market was not declared whole before the import, and so is not whole after its undo. */
+  /** The plan's market was not declared complete before the import, and so is not complete after an undo. */
   | 'undeclared-market';
 
 export const isClean = (revision: RevisionSummary): boolean =>
   isCmsImport(revision) && revision.marks?.includes('clean') === true;
 
-/** What an undo without a link has reversed is not looked up. */
+/** Whether a revision is an undo with a `base`, the link to its predecessor. Undos without one are not traced back. */
 export const isLinkedUndo = ({ base, statedByClient: { reason = '' } = {} }: RevisionSummary): boolean =>
   base !== undefined && withoutUndo(reason) !== reason;
 
@@ -45,11 +47,16 @@ export const undoes = (undo: RevisionSummary, { statedByClient, revision }: Revi
   revision < undo.revision &&
   isUndoOf(undo.statedByClient?.changeSet ?? '', statedByClient?.changeSet ?? `${revision}`);
 
-/** A copy by `recover` and the undo of a deletion only bring a plan back, with all its edits. */
+/**
+ * Whether a revision starts a new plan. A copy by `recover` or an undone deletion only restores one, edits included.
+ */
 export const isCreation = (revision: RevisionSummary): boolean =>
   revision.operation === 'create' && revision.copyOf === undefined && !isLinkedUndo(revision);
 
-/** Whether a list that begins with this revision lacks no edit. Without a link, nothing shows that it does. */
+/**
+ * Whether a history that starts at this revision has all of the plan's edits. That is assumed for a revision without
+ * `base`, the link to its predecessor, since no gap can then be detected.
+ */
 export const isBeginning = (revision: RevisionSummary): boolean =>
   isCreation(revision) || isClean(revision) || revision.base === undefined;
 
@@ -59,7 +66,7 @@ export { toPlanPath };
 export class Revisions {
   readonly #read: ReadApi;
   #isHistoryBehind = false;
-  /** Up to 1.1.0, the API refuses the parameters for links. */
+  /** Whether the API accepts `hasLinks` and `ancestorsOf`. Up to 1.1.0, it refuses them. */
   #hasLinks = true;
 
   constructor(read: ReadApi) {
@@ -97,7 +104,7 @@ export class Revisions {
     return (edit ?? (history.some(isBeginning) ? (changes.at(-1) ?? newest) : undefined))?.actor;
   }
 
-  /** Lists revisions, oldest first, from a beginning or a gap. Returns none while the history lags. */
+  /** Lists revisions, oldest first, from a start (see `isBeginning`) or a gap. Returns none while the history lags. */
   async listSinceCreation(newest: NewestPlan): Promise<RevisionSummary[]> {
     if (isCreation(newest) || isClean(newest) || newest.copyOf === newest.revision) return [newest];
     const items = await this.#list(newest.plan.objectId, newest.revision);
@@ -112,7 +119,7 @@ export class Revisions {
     return at > 0 && edits.every((edit) => edit.actor === actor);
   }
 
-  /** If the history has lost a plan's newest revision, the stored plan stands in as a copy of it, by nobody known. */
+  /** Builds a stand-in from the stored plan, with an unknown actor, if the history has lost the newest revision. */
   async #readUnrecorded(objectId: string, revision: number): Promise<NewestPlan> {
     const plan = await this.readPlan(objectId);
     if (plan === undefined) throw new ExplainedError(`${objectId} just changed. Try again.`);
@@ -138,8 +145,8 @@ export class Revisions {
   }
 
   /**
-   * Lists revisions, newest first, back to the plan's creation or to a gap. Returns none while the history lags: it could
-   * lack a colleague's change.
+   * Lists revisions, newest first, back to the plan's creation or to a gap. Returns none while the history lags: it
+   * could lack a colleague's change.
    */
   async #list(objectId: string, newest: number): Promise<RevisionSummary[]> {
     const items: RevisionSummary[] = [];
@@ -153,7 +160,10 @@ export class Revisions {
     return this.#isHistoryBehind ? [] : items;
   }
 
-  /** The store forgets a deleted plan, so the undo of a deletion may have no link to it. Its change set names it. */
+  /**
+   * Continues the history at the deletion that `undo` reversed. The store forgets a deleted plan, so the undo may have
+   * no link to the deletion, which is found through the undo's change set instead.
+   */
   async #listFromDeletion(objectId: string, undo: RevisionSummary): Promise<RevisionSummary[]> {
     for await (const item of this.#readList(objectId, undo.revision, 'hasChangeSets=true'))
       if (item.operation === 'delete' && undoes(undo, item)) return await this.#list(objectId, item.revision);

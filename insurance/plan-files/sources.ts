@@ -1,6 +1,6 @@
 /**
- * Keeps each market's declared source accurate. An import clears it before changing the market. An import of CMS files
- * declares it again at the end, after checking the stored plans.
+ * Keeps each market's declared source (publisher, date, and result of the landscape check) accurate. An import clears
+ * it before changing the market. A CMS import declares it again at the end, after checking the stored plans.
  */
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { inGroups } from '../../src/lib/groups.ts';
@@ -39,7 +39,7 @@ export class MarketSources {
   readonly #org: string;
   readonly #stored: StoredPlans | undefined;
   readonly #markets = new Map<string, Market>();
-  /** The plans whose state after the import is known without the store. */
+  /** The IDs of plans whose final values are known from this import, and need not be read from the store. */
   readonly #decided = new Set<string>();
   /** Undefined unless the files are from CMS. */
   origin: Origin | undefined;
@@ -49,7 +49,7 @@ export class MarketSources {
     this.#stored = stored;
   }
 
-  /** Returns what to withdraw before the decision is carried out. */
+  /** Returns the requests that must clear market sources before the decision is carried out. */
   async add(decision: Decision): Promise<Declaration[]> {
     const { objectId, kind, plan, former } = decision;
     const withdrawals: Declaration[] = [];
@@ -155,7 +155,7 @@ export class MarketSources {
   }
 }
 
-/** Returns undefined if the caller may not read them. */
+/** Returns a market's declared sources; undefined if the caller may not read them. */
 export async function readSources(stored: StoredPlans, market: MarketName): Promise<Sources | undefined> {
   const declared = await stored.readDeclaration(market);
   return declared && (declared.sources ?? []);

@@ -9,7 +9,7 @@ type Rates = readonly Premium[] | undefined;
 
 /** Finds plans whose variant 01 keeps its rates while the other variants get new ones. Variants should share theirs. */
 export class SplitVariants {
-  /** Both by plan id without the variant, and year. */
+  /** Both maps are keyed by the plan's ID without its variant suffix, and the year. */
   readonly #kept = new Map<string, { readonly label: string; readonly rates: Rates }>();
   readonly #changed = new Map<string, { readonly ids: string[]; readonly rates: Rates }>();
 

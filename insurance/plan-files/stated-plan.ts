@@ -8,7 +8,7 @@ import type { MergeRules, RateFault } from '../rules/document/stated-rates.ts';
 import type { Place, UnreadableCell } from '../sheets/row.ts';
 
 export interface StatedPlan {
-  /** Its id at the insurer. */
+  /** The insurer's ID for the plan. */
   readonly id: string;
   readonly planYear: string;
   readonly objectId: string;
@@ -28,7 +28,7 @@ export interface StatedPlan {
   readonly rates?: ChangeRates | undefined;
 }
 
-/** One case of a warning that an import gives once for all rows. */
+/** One row's occurrence of a warning. An import combines all occurrences of a kind into one message. */
 export interface RowWarning {
   readonly kind: 'other plan' | 'kept terms' | 'no column';
   readonly text: string;
@@ -41,7 +41,7 @@ export interface StatedValues {
   readonly replaced: Plan | undefined;
   /** Cells that could not be used. */
   readonly cells: readonly UnreadableCell[];
-  /** Of an edit: the names of the stored values that stay although their cells are blank. */
+  /** Set only if `isEdit`: the names of the stored values that stay although their cells are blank. */
   readonly missing?: readonly string[];
   findPlace(column: string): Place | undefined;
 }
@@ -59,7 +59,7 @@ export interface MergedPlan {
   readonly cells: readonly UnreadableCell[];
   /** Names of the stored plan's benefits and rates that stay although the files lack them. */
   readonly missing: readonly string[];
-  /** What happens to the plan beyond what its own rows say. */
+  /** Side effects on the plan, such as getting another variant's rates. */
   readonly notes?: readonly string[];
 }
 
@@ -129,7 +129,7 @@ function withCodesOf({ benefits: filed = [] }: Plan, stored: Plan, untouched: re
   return { ...stored, benefits };
 }
 
-/** A benefit that keeps its name is the same one under a new code, but the merge matches benefits only by their codes. */
+/** Keeps the custom fields of a benefit with the same name but a new code. The merge matches benefits only by code. */
 function keepCustomOfRecoded(merged: Plan, { benefits: before = [] }: Plan): Plan {
   const { benefits: after = [] } = merged;
   const recoded = before.filter(({ code, custom }) => custom && !after.some((each) => each.code === code));
@@ -142,7 +142,10 @@ function keepCustomOfRecoded(merged: Plan, { benefits: before = [] }: Plan): Pla
   return { ...merged, benefits };
 }
 
-/** Treats a deductible above the out-of-pocket maximum as unreadable. A plan needs one, so there is then no plan. */
+/**
+ * Reports a deductible above the out-of-pocket maximum as unreadable. A deductible is required, so the plan is
+ * rejected.
+ */
 function doubtCosts(
   id: string,
   values: StatedValues,

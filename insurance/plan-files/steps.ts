@@ -33,24 +33,24 @@ export type Step =
   | Finding
   | Difference
   | { readonly kind: 'decision'; readonly decision: Decision }
-  /** A stored market would get worse, and the rules do not confirm that. This is the last step. */
+  /** A stored market would get worse, and `rules.removesMissing` does not allow that. This is the last step. */
   | { readonly kind: 'refusal'; readonly text: string }
-  /** To be sent before the decisions that follow. */
+  /** Clears part of a market's declaration. It must be sent before the decisions that follow. */
   | { readonly kind: 'withdrawal'; readonly declaration: Declaration }
-  /** To be sent when all plans are written. */
+  /** Sets part of a market's declaration. It must be sent after all plans are written. */
   | { readonly kind: 'declaration'; readonly declaration: Declaration };
 
 export interface StepOptions extends Pick<ReadOptions, 'org' | 'states' | 'needsPlan'> {
   readonly scope: Scope;
-  /** Whether implausible values are correct. */
+  /** Whether the user has confirmed that implausible values are correct. */
   readonly isConfirmed: boolean;
   /** Undefined if the plans are only converted. */
   readonly stored: StoredPlans | undefined;
   /** How to change stored plans; undefined if they stay as they are. */
   readonly rules: Rules | undefined;
-  /** Has the variants that get what a table changes in another. Without it, they get only its rates. */
+  /** Reads a plan's other variants, to propagate a table's changes to them. If absent, only rates are propagated. */
   readonly followers?: CurrentPlans | undefined;
-  /** Without stored plans: the states and years that a file of ZIP codes by itself is for. */
+  /** The states and years that a lone file of ZIP codes applies to, if stored plans cannot be listed. */
   readonly markets?: readonly Omit<MarketName, 'org'>[];
   /** Whether the caller compares a plan's variants and shows the `remarks`, so that no step needs to. */
   readonly isReviewed?: boolean;
@@ -194,7 +194,8 @@ function decidePlan(
   compares = false,
 ): Promise<Decision> {
   const merging = { isConfirmed, isWhole: corrections.isWhole(plan.objectId) };
-  // With a revision, `overwrites` merges, and never replaces somebody else's value. A catalog's row always may.
+  // If the file names a revision, `overwrites` does a three-way merge that never replaces somebody else's value. So it
+  // is always turned on for a catalog's row that has a revision.
   const alwaysMerges = plan.isEdit === true && plan.revision !== undefined;
   return stored === undefined || rules === undefined
     ? decideNew(plan, stored, compares, merging)
@@ -202,18 +203,19 @@ function decidePlan(
 }
 
 /**
- * Replaces each plan with the decision about it. All listings come before the first plan. The order stays, except that
- * variants that a table may change come last, plan by plan, because they can be anywhere in it.
+ * Replaces each plan with the decision about it. All listings come before the first plan. Items keep their order,
+ * except for the variants that a table may change: they can be anywhere in the table, so they come last, grouped by
+ * plan.
  */
 async function* decideAll(
   items: AsyncIterable<Item>,
   options: StepOptions,
   corrections: CorrectedFiles,
 ): AsyncGenerator<Step | MarketFact | Origin> {
-  // Imports that declare markets compare with stored plans, so that unchanged ones withdraw no market. Others can skip
-  // those reads.
+  // An import that declares markets compares each plan with the stored one, so that an unchanged plan does not clear
+  // its market's declaration. Other imports can skip those reads.
   let hasMarkets = options.scope === 'whole';
-  // The revisions of the plans that the comparison of their market has found stored exactly as the files have them.
+  // The revisions, by `objectId`, of stored plans that the market comparison has already found identical to the files.
   const identical = new Map<string, number | undefined>();
   const compare = async (stated: StatedPlan) => {
     const decision = await decidePlan(stated, options, corrections);

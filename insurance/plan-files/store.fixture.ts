@@ -9,17 +9,17 @@ import { readSteps } from './steps.ts';
 
 /** Carries out the steps of imports in memory. */
 export class MemoryStore {
-  /** By plan, oldest first. */
+  /** Each plan's revisions, oldest first. */
   #history = new Map();
   /** Tables accept only revisions that could be timestamps. */
   #revision = 1e15;
-  /** By state and year. */
+  /** The market declarations, by state and year. */
   markets = {};
   isHistoryBehind = false;
-  /** False for a store of 1.1.0. */
+  /** Set to false to imitate 1.1.0, whose revisions have no links to their predecessors. */
   hasLinks = true;
 
-  /** By id, without organization and year. */
+  /** The current plans, keyed by their ID without organization and year. */
   get plans() {
     return Object.fromEntries(this.#list().map((plan) => [plan.objectId.split(':')[1], plan]));
   }
@@ -61,9 +61,9 @@ export class MemoryStore {
   }
 
   /**
-   * Returns what the import says, and the kinds of its decisions.
+   * Returns the import's messages, and the kinds of its decisions.
    *
-   * @param maxWrites after so many, it is interrupted
+   * @param maxWrites the number of writes after which the import is interrupted
    */
   async import(
     texts,

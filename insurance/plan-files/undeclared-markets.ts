@@ -1,17 +1,19 @@
 import { type Decision, isWritten, type StoredPlans } from './decision.ts';
 import { listQuotingMarkets, toMarketPath } from './declarations.ts';
 
-/** Marks the writes to markets that were not declared whole, so that their undo leaves no part of a market as a whole. */
+/**
+ * Marks writes to markets that were not declared complete, so that an undo does not leave a partial one as complete.
+ */
 export class UndeclaredMarkets {
   readonly #stored: StoredPlans | undefined;
-  /** By the market's path. */
+  /** Whether each market was declared complete before the import, keyed by `toMarketPath`. */
   readonly #wasDeclared = new Map<string, boolean>();
 
   constructor(stored: StoredPlans | undefined) {
     this.#stored = stored;
   }
 
-  /** Must be called before the import withdraws the market's declaration. One that cannot be read counts as none. */
+  /** Must be called before the import clears the market's declaration. An unreadable declaration counts as absent. */
   async mark(decision: Decision): Promise<Decision> {
     if (this.#stored === undefined || !isWritten(decision)) return decision;
     let isMarked = false;

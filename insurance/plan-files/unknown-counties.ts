@@ -1,6 +1,6 @@
 import { counties, toCounties } from '../places/counties.ts';
 
-/** Says why no quote will find the rates of a FIPS code; undefined for the code of a county. */
+/** Says why no quote will find the rates of a FIPS code; undefined if a current county has that code. */
 export function explainUnknownCounty(code: string): string | undefined {
   if (counties.has(code)) return undefined;
   const current = toCounties(code).map(({ county }) => county);

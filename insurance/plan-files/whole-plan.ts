@@ -12,7 +12,7 @@ export interface CurrentPlans extends StoredPlans {
   readCurrent(objectId: string): Promise<{ readonly plan: Plan; readonly revision: number } | undefined>;
 }
 
-/** Returns what only the variants of one plan have in common. */
+/** Returns a grouping key that all variants of one plan share. */
 export function toPlanId({ objectId, plan, former, held }: Decision): string {
   const hasVariants = listSiblingIds(plan ?? former ?? held ?? { objectId }).length > 0;
   return hasVariants ? listVariantIds(objectId).join() : objectId;
@@ -20,7 +20,11 @@ export function toPlanId({ objectId, plan, former, held }: Decision): string {
 
 export const heldReason = 'not imported, because a plan’s variants change together or not at all';
 
-/** @param followers has the variants that get what the files change in another; undefined if none do */
+/**
+ * Holds back all variants of a plan if one is blocked, and otherwise propagates changes between them.
+ *
+ * @param followers reads the plan's other variants; undefined if changes are not propagated
+ */
 export async function settlePlan(
   decisions: readonly Decision[],
   stated: readonly StatedPlan[],

@@ -4,7 +4,7 @@ import { american, exact, type Notation } from './notation.ts';
 
 export { readNumber, saysNothing, writeNumber };
 
-/** Takes any text. */
+/** The parser for free text, which accepts every cell. */
 export const readText = (text: string): string => text;
 
 export function readYesNo(text: string): boolean | undefined {
@@ -103,7 +103,7 @@ export function readDay(text: string, { order }: Notation = american): string | 
 
 function toDay(year = '', month = '', date = ''): string | undefined {
   const day = `${year.padStart(4, '20')}-${month.padStart(2, '0')}-${date.padStart(2, '0')}`;
-  // A day that does not exist, such as February 30, becomes another one.
+  // `Date` rolls a nonexistent day, such as February 30, over into the next month.
   const parsed = new Date(`${day}T00:00:00Z`);
   return Number.isNaN(parsed.getTime()) || !parsed.toISOString().startsWith(day) ? undefined : day;
 }

@@ -12,7 +12,7 @@ const csvFormat = {
   max_record_size: 2 ** 20,
   // A name may contain an inch sign.
   relax_quotes: true,
-  // The parser does not say where it has tolerated a mark, so each record's own text is needed.
+  // The parser does not report where it has tolerated a misplaced quote, so each record's raw text is needed.
   raw: true,
   record_delimiter: ['\r\n', '\n', '\r'],
 } satisfies Options;
@@ -28,14 +28,14 @@ export async function* parseCsv(
 ): AsyncGenerator<Cell[][], void, undefined> {
   let count = 0;
   for await (const records of splitRegularCsv(toUtf8(read()), delimiter)) {
-    // The library starts at the beginning, so that its messages have the right line.
+    // Falls back to csv-parse, which starts over so that its error messages have the right line number.
     if (records === 'irregular') return yield* parseAnyCsv(read(), delimiter, count);
     count += records.length;
     yield records.map((record) => toCells(record, isMalformed(record)));
   }
 }
 
-/** Like `parseCsv`, but always with the library. Leaves out the first `skipped` records. */
+/** Like `parseCsv`, but always uses csv-parse instead of the fast path. Leaves out the first `skipped` records. */
 export async function* parseAnyCsv(
   source: Chunks,
   delimiter: string,
@@ -91,8 +91,8 @@ function toCell(text: string): Cell {
 }
 
 /**
- * Whether the import removes the first character. A spreadsheet would run a text that begins with one of these, or keep
- * the apostrophe of `'=` for itself.
+ * Whether a cell begins with an apostrophe that guards against formula injection, which the import removes. A
+ * spreadsheet would run a text such as `=1+1`. A literal `'=` needs the guard, too, or would lose its own apostrophe.
  */
 const isProtected = (cell: string): boolean => /^'+[=+\-@\t\r]/.test(cell);
 

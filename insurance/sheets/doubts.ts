@@ -1,4 +1,6 @@
-/** Warns about cells that are readable, but may not mean what they are read as. No warning changes an import's result. */
+/**
+ * Warns about cells that are readable, but may not mean what they are read as. No warning changes an import's result.
+ */
 import { count } from '../../src/lib/count.ts';
 import { findToday } from '../../src/lib/days.ts';
 import { toMoney } from '../rules/care/cost-sharing.ts';
@@ -14,7 +16,7 @@ type Cause = 'lost time' | 'century' | 'day first' | 'cents' | 'decimal comma';
 
 interface Doubt {
   readonly cause: Cause;
-  /** Names the first such cell of a column. */
+  /** The warning about the first cell in the column that has this cause. */
   readonly warning: string;
   readonly rows: Set<number>;
 }
@@ -43,7 +45,7 @@ export class CellDoubts {
     }
   }
 
-  /** Leaves out the doubts that the table's other cells have settled. */
+  /** Returns the warnings, except about ambiguities that the table's other cells resolve. */
   list({ thousands }: Notation): string[] {
     const isSettled = (cause: Cause) =>
       (cause === 'day first' && this.#dates.find().order === 'day first') ||

@@ -7,11 +7,11 @@ import { checkHeader, QuoteCheck, type QuoteFinding } from './stray-quotes.ts';
 import type { Table } from './table.ts';
 
 export interface Header {
-  /** As a spreadsheet counts, from 1. */
+  /** The row number, counted from 1. */
   readonly row: number;
   /** The trimmed text of its cells. */
   readonly texts: readonly string[];
-  /** The same for the row above, which may have group headings. */
+  /** The trimmed cells of the row above the header, which may have group headings. */
   readonly above: readonly string[];
 }
 
@@ -39,7 +39,7 @@ export interface Frame {
   readonly notation?: Notation;
   /** Recognizes a further header with other columns, at which the table is refused. */
   readonly isHeader?: IsHeader;
-  /** Gets the row of each further header with the same columns, which is skipped. */
+  /** Called with the row number of each further header that has the same columns. Such a row is skipped. */
   readonly onRepeatedHeader?: (row: number) => void;
 }
 

@@ -1,4 +1,4 @@
-/** Follows the further headers of a file that was joined from several exports. */
+/** Handles the repeated header rows in a file that was concatenated from several exports. */
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type Cell, nameTable, type Place, textOf } from './row.ts';
 import { squash } from './squash.ts';
@@ -9,7 +9,9 @@ export type IsHeader = (texts: readonly string[], firstHeader: readonly string[]
 /** A number, a date, or an ID that begins with five digits, as that of a federal plan does. */
 const value = /^(?:\d{5}|\$?\d[\d.,/-]*$)/;
 
-/** Nearly every row has such a value in one of its first cells, and so needs no closer look. */
+/**
+ * Whether a row has no number, date, or ID. This check is cheap, since nearly every data row has one near its start.
+ */
 export const mayBeHeader = (cells: readonly Cell[]): boolean =>
   !cells.some((cell) => value.test(textOf(cell)));
 
@@ -58,7 +60,10 @@ export class JoinedTables {
     return [...this.#positions.map((at) => cells[at] ?? ''), ...cells.slice(this.#positions.length)];
   }
 
-  /** Returns undefined if the names are others, or if one repeats: only a heading above it then says what it means. */
+  /**
+   * Returns the index in `names` of each column of the first header. Returns undefined if the sets of names differ, or
+   * if a name repeats, since only a group heading could then tell its columns apart.
+   */
   #findPositions(names: readonly string[]): number[] | undefined {
     if (names.length !== this.#names.length) return undefined;
     const positions = this.#names.map((name, at) => names.indexOf(name, name === '' ? at : 0));

@@ -19,7 +19,7 @@ export class NotationFinder {
   /** The first number like `412,3456`, which by itself may be a typo. */
   #unrounded: string | undefined;
   #hasUnroundedCommas = false;
-  /** The different numbers like `15,00`, and those like `$2,500`, which contradict them. */
+  /** The distinct numbers with a decimal comma (`15,00`). Numbers with a thousands comma (`$2,500`) contradict them. */
   readonly #withDecimalComma = new Set<string>();
   readonly #withThousandsComma = new Set<string>();
   #hasThousandsPoint = false;
@@ -27,7 +27,7 @@ export class NotationFinder {
   /**
    * Records the notation of an unambiguous text, such as `30,50` or `15/4/2026`.
    *
-   * @param delimiter that of its CSV file
+   * @param delimiter the delimiter of the CSV file that the text is from
    */
   add(text: string, delimiter?: string): void {
     const [day, one, other] = /^(\d{1,4})[./-](\d{1,2})[./-]\d{1,4}\b/.exec(text) ?? [];
@@ -65,7 +65,10 @@ export class NotationFinder {
     return size > 0 && size <= this.#withThousandsComma.size;
   }
 
-  /** A typo such as `$2,0000` must not vouch for itself. */
+  /**
+   * Records a number such as `412,3456`. It shows that the file has decimal commas only together with other evidence,
+   * because it may be a typo, as `$2,0000` is.
+   */
   #addUnrounded(number: string, text: string, delimiter: string | undefined): void {
     // Spreadsheets write semicolons where the comma is the decimal sign.
     if (text.includes(`${number}%`) || (delimiter === ';' && !text.includes('$')))

@@ -1,6 +1,6 @@
 /**
- * Splits the records of a CSV file that a program has written by RFC 4180, several times as fast as csv-parse, which looks
- * at each byte. It stops at the first irregular record, and leaves the rest to csv-parse.
+ * Splits the records of a CSV file that a program has written by RFC 4180, several times as fast as csv-parse, which
+ * looks at each byte. It stops at the first irregular record, and leaves the rest to csv-parse.
  */
 import type { Chunks } from '../../src/client/files/decode.ts';
 import { isMalformed, markMalformed } from './malformed-records.ts';
@@ -13,10 +13,10 @@ const maxChunkBytes = 32_768;
 /** Each record is decoded by itself. A substring of a longer text would keep that whole text in memory. */
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-/** `open`: the text ends within quotes. */
+/** The cells of a record. `open` means that the text ends within quotes, and `irregular` that it needs csv-parse. */
 type Split = string[] | 'open' | 'irregular';
 
-/** Yields the records of each chunk of UTF-8, or `irregular` in place of those that are left. */
+/** Yields the records of each chunk of UTF-8. At the first record that needs csv-parse, yields `irregular` and ends. */
 export async function* splitRegularCsv(
   source: Chunks,
   delimiter: string,
@@ -58,7 +58,7 @@ export async function* splitRegularCsv(
   yield typeof last === 'string' || isFirst ? 'irregular' : [last];
 }
 
-/** The cells of a large chunk would outlive a garbage collection, and then stay until a full one. */
+/** Splits large chunks, whose cells would survive a minor garbage collection and then stay until a full one. */
 async function* toSmallChunks(source: Chunks): Chunks {
   for await (const chunk of source)
     for (let at = 0; at < chunk.length; at += maxChunkBytes) yield chunk.subarray(at, at + maxChunkBytes);
@@ -80,7 +80,7 @@ export function hasMisplacedQuote(text: string, delimiter: string): boolean {
   return typeof record === 'string' || isMalformed(record);
 }
 
-/** @param text up to a line feed */
+/** @param text a record without its final line feed */
 function splitRecord(text: string, delimiter: string): Split {
   const line = text.endsWith('\r') ? text.slice(0, -1) : text;
   const hasReturn = line.includes('\r');
@@ -104,7 +104,7 @@ function splitRecord(text: string, delimiter: string): Split {
   return cells;
 }
 
-/** Returns -1 if there is none. */
+/** Returns -1 if the quote is never closed. */
 function findClosingQuote(line: string, opening: number): number {
   let at = line.indexOf('"', opening + 1);
   while (at !== -1 && line[at + 1] === '"') at = line.indexOf('"', at + 2);

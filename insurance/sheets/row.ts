@@ -5,9 +5,9 @@ import { saysNothing } from './cells.ts';
 import { american, exact, type Notation } from './notation.ts';
 
 /**
- * What a cell says. A text is as somebody typed it. A number was stored as one: `text` writes it with a decimal point
- * and without thousands separators, as its format shows it where that changes the meaning: `20%`, `00123`. A fault is a
- * cell without a usable value.
+ * A cell's content. A string is text as somebody typed it. A `number` is a numeric cell, whose `text` has a decimal
+ * point and no thousands separators, and follows the cell's format where that changes the meaning: `20%`, `00123`. A
+ * `fault` is a cell without a usable value, such as `#REF!`.
  */
 export type Cell =
   | string
@@ -15,16 +15,19 @@ export type Cell =
       readonly kind: 'number' | 'fault';
       readonly text: string;
       /**
-       * Whether this fault is a text with a raised or struck-out part. `$500` with the footnote mark 1 has the text `$5001`,
-       * which can serve as a key or a text, but not as a number.
+       * Whether this fault is a text with a superscript or struck-out part. `$500` with the footnote mark 1 has the
+       * text `$5001`, which can serve as a key or a text, but not as a number.
        */
       readonly isMarked?: true;
     };
 
-/** Where a row is. `row` counts as a spreadsheet does, from 1; 0 is a stored plan, whose cells are not reported. */
+/**
+ * The location of a row in a file. `row` counts from 1, as in a spreadsheet. Row 0 stands for a row that was generated
+ * from a stored plan, whose unreadable cells are not reported.
+ */
 export interface Place {
   readonly file: string;
-  /** In a workbook. */
+  /** The sheet's name, if the file is a workbook. */
   readonly sheet?: string | undefined;
   readonly row: number;
 }
@@ -39,9 +42,9 @@ export interface UnreadableCell extends Place {
   readonly value: string;
   /** The insurer's ID for the plan. */
   readonly plan?: string;
-  /** Default: the value is not in a recognized format. */
+  /** What is wrong with the cell. Default: the value is not in a recognized format. */
   readonly problem?: string;
-  /** Whether the cell does not hold up its plan, because another cell has the value, or the stored plan has none. */
+  /** Whether the cell does not block its plan, because another cell has the value, or the stored plan has none. */
   readonly isIgnored?: true;
   /** Whether the value is readable, and would be used if somebody confirmed it. */
   readonly isImplausible?: true;
@@ -59,9 +62,12 @@ export interface TableRow {
 /** Parses a cell's trimmed text. Returns undefined if the format is not recognized. */
 export type Parse<Value> = (text: string, notation: Notation) => Value | undefined;
 
+/** The result of parsing a cell: its value, or the reason why it has none. */
 export type Reading<Value> =
   | { readonly kind: 'value'; readonly value: Value }
-  /** A `placeholder` says that there is no value: `Not Applicable`, `N/A`, `-`. An `unreadable` cell has been reported. */
+  /**
+   * A `placeholder` says that there is no value: `Not Applicable`, `N/A`, `-`. An `unreadable` cell has been reported.
+   */
   | { readonly kind: 'blank' | 'placeholder' | 'unreadable'; readonly value?: undefined };
 
 interface Found {
@@ -79,7 +85,7 @@ export class Row {
   #found: Map<string, Found | undefined> | undefined;
   #reported: Set<string> | undefined;
 
-  /** @param former what is already stored, for the columns that the rows do not have */
+  /** @param former rows with the stored values, which are used for the columns that `rows` lack */
   constructor(
     rows: readonly TableRow[],
     report: (cell: UnreadableCell) => void,
@@ -134,7 +140,7 @@ export class Row {
   /**
    * Like `read`, but also reports a blank cell and a placeholder.
    *
-   * @param what names what requires the column, for the message if it is missing
+   * @param what the noun in the message about a missing column: "a new plan needs this column"
    */
   require<Value>(column: string, parse: Parse<Value>, what = 'plan'): Value | undefined {
     const { value } = this.cell(column, parse);
@@ -218,7 +224,7 @@ export class Row {
   }
 }
 
-/** Whether a cell is a text with a raised or struck-out part. */
+/** Whether a cell is a text with a superscript or struck-out part. */
 export const isMarked = (cell: Cell | undefined): boolean =>
   typeof cell === 'object' && cell.isMarked === true;
 
@@ -255,8 +261,8 @@ const toPriceParse =
   };
 
 /**
- * Says why a cell is unreadable, if the cause is its formatting, or a comma or point in a number. Such a sign is blamed
- * only if the cell is readable without it.
+ * Says why a cell is unreadable, if the cause is its formatting, or a comma or point in a number. The comma or point is
+ * given as the cause only if the cell is readable without it.
  */
 export function explainCell(cell: Cell, parse: Parse<unknown>, notation: Notation): string | undefined {
   if (isMarked(cell)) return 'has a raised or struck-out part, such as a footnote mark: delete that part';

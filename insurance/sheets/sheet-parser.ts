@@ -12,7 +12,7 @@ export interface StoredCell {
   formula: string | undefined;
   /** The cells that an array formula fills. */
   range: string | undefined;
-  /** Whether its inline text has a raised or struck-out part beside a number. */
+  /** Whether the cell's inline text has a superscript or struck-out part beside a number. */
   isMarked?: true;
 }
 
@@ -23,7 +23,7 @@ export interface Range {
   readonly right: number;
 }
 
-/** As in Excel. */
+/** Excel's own limit. */
 const maxRows = 1_048_576;
 const maxRowLength = 2 ** 20;
 
@@ -64,7 +64,7 @@ export class SheetParser implements XmlListener {
     this.#onMerge = onMerge;
   }
 
-  /** Neither reports nor checks the other cells of the current row. */
+  /** Skips the remaining cells of the current row, without reporting or checking them. */
   skipRow(): void {
     this.#isSkipped = true;
   }
@@ -74,7 +74,10 @@ export class SheetParser implements XmlListener {
     return nextPlainCell.exec(xml)?.index;
   }
 
-  /** The landscape file has 9 million cells, too many to read tag by tag. */
+  /**
+   * A fast path that reads consecutive plain cells with a regular expression. CMS's landscape file, which lists the
+   * plans of each county, has 9 million cells, too many to read tag by tag.
+   */
   readAhead(xml: string, start: number): number {
     if (this.#cell !== undefined) return start;
     for (let at = start; ; at = plainCell.lastIndex) {

@@ -1,7 +1,7 @@
 import { format, getFormatDateInfo, isPercentFormat } from 'numfmt';
 import type { Cell } from './row.ts';
 
-/** Before March 1900, spreadsheets count a day that did not exist. */
+/** The serial number of March 1, 1900. Earlier ones are off by one, since spreadsheets count a February 29, 1900. */
 const firstDay = 61;
 const lastDay = 2_958_465;
 
@@ -9,8 +9,8 @@ const lastDay = 2_958_465;
 const plainAmount = /^(?:"\$"|\\?\$)?(?:#,##)?0(?:\.0+)?(?:_\))?(?:;|$)/;
 
 /**
- * Says what a number means, judged by what its format shows. Where that contradicts the number, as `1.5M` does for a
- * million and a half, it is a fault.
+ * Converts a numeric cell according to its number format: 0.2 with the format `0%` becomes `20%`. Returns a fault if
+ * the displayed digits differ from the value, as in `1.5M` for 1,500,000.
  */
 export function showNumber(value: number, pattern: string, date1904: boolean): Cell {
   const exact = write(value);
@@ -49,7 +49,7 @@ function write(value: number): string {
   return text.length <= 15 ? text : String(Number(value.toPrecision(15)));
 }
 
-/** Whether a number is one with more decimals, or the same. */
+/** Whether the displayed `digits` equal `value`, apart from rounding. */
 function isRounded(value: number, digits: string): boolean {
   const [, decimals = '', exponent = '0'] = /(?:\.(\d*))?(?:E([+-]\d+))?$/.exec(digits) ?? [];
   const half = 0.5 * 10 ** (Number(exponent) - decimals.length);

@@ -7,17 +7,23 @@ import { type Cell, textOf } from './row.ts';
 import type { Table } from './table.ts';
 
 export interface QuoteFinding {
-  /** Completes "plans.csv row 3 …". It quotes no cell, because those of a census may be secret. */
+  /** Completes "plans.csv row 3 …". It quotes no cell, because an employee census may have confidential data. */
   readonly text: string;
   /** Whether whole rows are inside a cell, so that the table must not be used. */
   readonly hasLostRows: boolean;
 }
 
-/** People who type a table leave out the blank cells at the end of a row, so a line with this share may be a row, too. */
+/**
+ * A line with more than this fraction of the columns may be a row, too, because people who type a table leave out the
+ * blank cells at the end of a row.
+ */
 const minShareOfRow = 0.75;
-/** The share of columns in which two rows of one table agree on whether they have digits. */
+/** A line resembles a row if, in at least this fraction of the columns, both have digits or neither does. */
 const minAgreement = 2 / 3;
-/** In a narrower table, a real line such as "Houston,TX,77004" can look like a row, so it only gets a warning. */
+/**
+ * The fewest columns with which a table can be refused for swallowed rows. In a narrower table, a line of a multiline
+ * cell, such as "Houston,TX,77004", can look like a row, so it only gets a warning.
+ */
 const minSureWidth = 4;
 
 const lineBreak = /\r\n|\n|\r/;
@@ -42,7 +48,7 @@ export class QuoteCheck {
   /** The number of columns, without the blank ones at the end of the header. */
   readonly #width: number;
   readonly #widthWithBlanks: number;
-  /** Whether the file has a space after each delimiter, as only a sentence does otherwise. */
+  /** Whether the header has a space after each delimiter. In other files, such a space indicates prose. */
   readonly #isSpaced: boolean;
 
   constructor(header: readonly Cell[], delimiter: string) {
@@ -72,10 +78,12 @@ export class QuoteCheck {
       if (share > minShareOfRow || this.#hidesExactRows(cell, texts, at)) return toWarning(at);
       if (!this.#hasMovedCells(cell, cells.length)) continue;
       if (isMalformed(cells)) return toWarning(at);
-      // These marks only look misplaced. Whoever has doubled them correctly may also have meant the row's other marks.
+      // The record is valid CSV, so this cell's quotes only look misplaced. Whoever escaped them correctly may also
+      // have meant the row's other quotes, so later cells get at most a warning.
       mayRefuse = false;
     }
-    // With a misplaced mark in the record, a line break may be the end of a row, however little the next line is like one.
+    // In a record with a misplaced quote, any line break in a cell may be the end of a row, even if the next line does
+    // not resemble a row.
     const spanning = isMalformed(cells) ? cells.findIndex(spansLines) : -1;
     return spanning === -1 ? undefined : toWarning(spanning);
   }
@@ -100,12 +108,13 @@ export class QuoteCheck {
     return !lineBreak.test(text) && this.#split(text).length >= this.#width;
   }
 
-  /** Returns how much of a further row begins inside a cell: 1 or more for a whole one, and about 0 for a real note. */
+  /** Estimates how much of a row a multiline cell has swallowed: 1 or more for a whole row, and about 0 for prose. */
   #measureRowInside(cell: string, texts: readonly string[], at: number): number {
     const lines = cell.split(lineBreak).map((line) => this.#split(line));
     const [ownRow = [], ...laterRows] = toRowsWithoutMarks(lines, texts, at);
     if (laterRows.length === 0) return 0;
-    // If the first line has the cells that complete its row, the others may be one row that has line breaks of its own.
+    // If the cell's first line completes its own row, the remaining lines may together be one swallowed row that has
+    // line breaks in its cells.
     const completesRow = ownRow.length > at + 1 && ownRow.length === this.#width;
     const unbroken = completesRow
       ? [this.#split(laterRows.map((row) => row.join(this.#delimiter)).join(''))]
@@ -113,13 +122,17 @@ export class QuoteCheck {
     const longest = [...laterRows, ...unbroken]
       .filter((row) => isLike(row, ownRow))
       .reduce((most, row) => Math.max(most, row.length), 0);
-    // The last line of a real note in the first column looks like a row, but there are not enough cells for two.
+    // If multiline prose is in the first column, its last line and the cells after it look like a row. To rule that
+    // out, the record must also have enough cells for two rows.
     const cellCount = laterRows.reduce((sum, row) => sum + row.length - 1, ownRow.length + 1);
     const width = Math.max(Math.min(this.#width, texts.length), this.#width / 2, 2);
     return Math.min(longest, cellCount / 2) / width;
   }
 
-  /** Whether the commas that `#split` takes for a sentence's would give whole rows, such as those of "$25,100". */
+  /**
+   * Whether a cell yields complete rows when it is split at every delimiter. `#split` can miss such rows, because it
+   * takes the two cells "$25,100" for one amount.
+   */
   #hidesExactRows(cell: string, texts: readonly string[], at: number): boolean {
     const lines = cell.split(lineBreak).map((line) => line.split(this.#delimiter));
     const [ownRow = [], ...laterRows] = toRowsWithoutMarks(lines, texts, at);
@@ -137,10 +150,10 @@ export class QuoteCheck {
       .split(this.#delimiter);
   }
 
-  /** Whether a mark has joined cells within a row, or split one. The parser leaves such marks in the text. */
+  /** Whether a stray quote has joined cells within a row, or split one. The parser leaves such quotes in the text. */
   #hasMovedCells(cell: string, cellCount: number): boolean {
     const isUnpaired = cell.split('"').length % 2 === 0;
-    // A sentence may have a comma before a closing mark, which a space then follows.
+    // A delimiter before a quote suggests the start of a cell, unless a space follows, as in the prose `"no," he said`.
     const opensCell = cell.replaceAll('" ', ' ').includes(`${this.#delimiter}"`);
     const reachesNextMark = opensCell || /[\r\n]"/.test(cell);
     if (isUnpaired && opensCell) return true;
@@ -152,7 +165,10 @@ export class QuoteCheck {
   }
 }
 
-/** A damaged header may be too wide or too narrow, so the rows below it say how many columns there are. */
+/**
+ * Checks the header for stray quotes. A damaged header may be too wide or too narrow, so the number of columns is taken
+ * from the rows below it.
+ */
 export function checkHeader({ beginning, delimiter }: Table, row: number): QuoteFinding | undefined {
   const [header, ...below] = beginning.slice(row - 1);
   if (header === undefined || delimiter === undefined) return undefined;
@@ -162,7 +178,11 @@ export function checkHeader({ beginning, delimiter }: Table, row: number): Quote
   return new QuoteCheck(columns, delimiter).check(header);
 }
 
-/** Returns the rows that the file would have without the marks around a cell, whose lines are split into cells. */
+/**
+ * Returns the rows that the record `texts` would be without the quotes around its cell at index `at`.
+ *
+ * @param lines the lines of that cell, each split into cells
+ */
 const toRowsWithoutMarks = (lines: readonly string[][], texts: readonly string[], at: number): string[][] =>
   lines.map((line, index) => [
     ...(index === 0 ? texts.slice(0, at) : []),
@@ -170,7 +190,9 @@ const toRowsWithoutMarks = (lines: readonly string[][], texts: readonly string[]
     ...(index === lines.length - 1 ? texts.slice(at + 1) : []),
   ]);
 
-/** Whether texts are equally long codes, such as those of counties or procedures. The cells of a row hardly ever are. */
+/**
+ * Whether texts are equally long codes, such as those of counties or procedures. The cells of a row hardly ever are.
+ */
 function areCodes(texts: readonly string[]): boolean {
   const codes = texts.map((text) => text.trim().replace(/\.$/, ''));
   // A list that continues on the next line may end with a delimiter.
@@ -183,7 +205,7 @@ function areCodes(texts: readonly string[]): boolean {
 /** Whether a line has its numbers where a row has them. A list of words or codes in a note does not. */
 function isLike(line: readonly string[], row: readonly string[]): boolean {
   if (!line.some((text) => text === '' || hasDigit(text))) return false;
-  // The row may be the header.
+  // A row without digits may be the header, which gives no pattern to compare with.
   if (!row.some(hasDigit)) return true;
   const agreements = line.flatMap((text, at) => {
     if (text === '') return true;
@@ -193,8 +215,8 @@ function isLike(line: readonly string[], row: readonly string[]): boolean {
 }
 
 /**
- * Completes "plans.csv …" if each line is one cell with delimiters in it. A spreadsheet saves that after it has opened a
- * file with the wrong delimiter.
+ * Completes "plans.csv …" if each line is one cell with delimiters in it. A spreadsheet saves that after it has opened
+ * a file with the wrong delimiter.
  */
 export function explainQuotedLines({ beginning, delimiter = ',' }: Table): string | undefined {
   const rows = beginning.map((cells) => cells.map(textOf).filter(Boolean)).filter(({ length }) => length > 0);

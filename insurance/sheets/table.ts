@@ -18,13 +18,13 @@ type Rows = readonly (readonly Cell[])[];
 /** A CSV file or a sheet. Its rows can be read several times; `header.ts` does that. */
 export interface Table {
   readonly file: string;
-  /** In a workbook. */
+  /** The sheet's name, if the file is a workbook. */
   readonly sheet?: string | undefined;
-  /** In a CSV file. */
+  /** Set only for a CSV file. */
   readonly delimiter?: string;
   /** Returns a warning if the file seems to end within a row. Known when all rows were read. */
   readonly describeCut?: () => string | undefined;
-  /** Collects what else people should know about the file, while it is opened and read. */
+  /** Collects the other warnings about the file, while it is opened and read. */
   readonly warnings?: Set<string>;
   /** The first rows, among which the header must be. */
   readonly beginning: Rows;
@@ -89,7 +89,7 @@ export async function openIfZip(file: Blob | Uint8Array, name: string): Promise<
   throw new ExplainedError(`${name} is an Excel 97-2003 file. ${saveAsXlsx}`);
 }
 
-/** OpenDocument files have a `mimetype`; `readWorkbook` says what to do with them. */
+/** Also true for OpenDocument files, which have a `mimetype`, so that `readWorkbook` can say how to convert them. */
 export const isWorkbook = (entries: readonly ZipEntry[]): boolean =>
   entries.some(({ path }) => path === '[Content_Types].xml' || path === 'mimetype');
 
@@ -130,8 +130,8 @@ async function openArchive(
 }
 
 /**
- * Releases the workbook once a sheet has been read to its end, so that the landscape file's 50 MB don't stay for a whole
- * import. Any further pass extracts it again.
+ * Opens a workbook inside an archive. Its bytes are released once a sheet has been read to its end, so that the 50 MB
+ * of CMS's landscape file don't stay in memory for a whole import. Any further pass extracts it again.
  */
 async function openInnerWorkbook(entry: ZipEntry, name: string): Promise<Table[]> {
   if (entry.size > maxInnerWorkbookBytes)
@@ -207,7 +207,10 @@ const delimiters = [',', ';', '\t', '|'];
 const countWords = (line: string, delimiter: string): number =>
   line.split(delimiter).filter((cell) => /^[a-z]/i.test(cell.trim())).length;
 
-/** Returns the delimiter that splits the most words in one of the first lines. Amounts have commas, too; a header has none. */
+/**
+ * Returns the delimiter that yields the most words in one of the first lines. It counts only cells that begin with a
+ * letter, as those of a header do, because amounts contain commas, too.
+ */
 function findDelimiter(text: string, mayHaveLists: boolean): string | undefined {
   const lines = text.trimStart().split(/\r?\n|\r/, maxRowsAboveHeader + 1);
   let best: { delimiter?: string; words: number } = { words: 1 };
@@ -234,7 +237,7 @@ function hasHeaderAndRows(lines: readonly string[], delimiter: string): boolean 
   return at === counts.lastIndexOf(most) && splitsEvenly(lines.slice(at), delimiter);
 }
 
-/** Whether all lines have as many cells as the first. The last of many may be cut off. */
+/** Whether all lines have as many cells as the first. Ignores the last of three or more lines, which may be cut off. */
 function splitsEvenly(lines: readonly string[], delimiter: string): boolean {
   const whole = lines.length > 2 ? lines.slice(0, -1) : lines;
   const widths = whole.filter(Boolean).map((line) => line.split(delimiter).length);

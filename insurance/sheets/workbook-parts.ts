@@ -4,10 +4,10 @@ import { type Attributes, decodeXml, isTrue, readXml, type XmlListener } from '.
 import type { ZipEntry } from './zip.ts';
 
 export interface Workbook {
-  /** Its visible sheets with cells. */
+  /** The visible worksheets, without chart sheets. */
   readonly sheets: readonly { readonly name: string; readonly entry: ZipEntry }[];
   readonly strings: readonly string[];
-  /** The positions of the strings that have a raised or struck-out part beside a number. */
+  /** The indexes of the strings that have a superscript or struck-out part beside a number. */
   readonly markedStrings?: ReadonlySet<number>;
   /** The number format of each cell style. */
   readonly formats: readonly string[];
@@ -17,7 +17,7 @@ export interface Workbook {
   readonly isCalculated: boolean;
 }
 
-/** Unlike the sheets, these parts are held in memory. */
+/** Size limits for the shared strings and the other shared parts, which unlike the sheets are held in memory. */
 const maxStringsMiB = 32;
 const maxOtherMiB = 16;
 const maxSheets = 1_000;
@@ -88,13 +88,15 @@ export class RichText {
   #hasMark = false;
   #hasPlainDigit = false;
 
-  /** Whether the text so far has a number, and a raised digit or struck-out part that joining could add to it. */
+  /**
+   * Whether the text so far has a number, and a superscript digit or struck-out part that could be read as part of it.
+   */
   get isMarked(): boolean {
     return this.#hasMark && this.#hasPlainDigit;
   }
 
   open(name: string, attributes?: () => Attributes): void {
-    // A lowered digit is no part of a number either.
+    // A subscript counts like a superscript, since it is not part of a number either.
     if (name === 'vertAlign') this.#isRaised = attributes?.()['val'] !== 'baseline';
     if (name === 'strike') this.#isStruck = isTrue(attributes?.()['val'] ?? 'true');
     if (name === 'rPh') this.#isInGuide = true;
@@ -115,7 +117,7 @@ export class RichText {
     else this.#hasPlainDigit ||= /\d/.test(text);
   }
 
-  /** Returns the text, and begins the next. */
+  /** Returns the joined text, and resets the state for the next one. */
   take(): string {
     const text = decodeCodes(this.#text);
     this.#text = '';
@@ -154,7 +156,7 @@ function findBuiltInFormat(id: number): string {
 
 function collectFormats(formats: string[]): XmlListener {
   const custom = new Map<string | undefined, string>();
-  // Named styles and conditional formats have the same elements.
+  // Only `numFmts` and `cellXfs` are read, because named styles and conditional formats use the same element names.
   let section = '';
   return {
     open(name, attributes) {

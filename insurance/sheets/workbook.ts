@@ -13,7 +13,7 @@ import { readParts, type Workbook } from './workbook-parts.ts';
 import { isTrue, readXml, streamXml } from './xml.ts';
 import type { ZipEntry } from './zip.ts';
 
-/** @param column counts from 0 */
+/** Whether the rest of a row can be skipped after this cell. `column` counts from 0. */
 export type EndsRow = (column: number, cell: Cell) => boolean;
 
 export interface Sheet {
@@ -23,9 +23,9 @@ export interface Sheet {
 }
 
 const maxColumns = 2_000;
-/** In all sheets, including the blank cells between those with values. */
+/** The limit for all sheets together, including the blank cells between those with values. */
 const maxCells = 50_000_000;
-/** In all sheets. A few bytes of XML can merge billions. */
+/** The limit for all sheets together. A few bytes of XML can merge billions of cells. */
 const maxMergedCells = 2_000_000;
 
 export const saveAsXlsx = 'Open it in Excel and save it as "Excel Workbook (.xlsx)".';
@@ -134,7 +134,7 @@ async function* streamRows(
     pad(stored.column);
     const cell = toCell(stored, workbook);
     cells.push(cell);
-    // The rows below need the cells that they are merged with.
+    // A row in which a merged range begins is read to its end, because the rows below need the merged value.
     if (endsRow?.(stored.column, cell) && !merges.has(row)) parser.skipRow();
   });
   for await (const _ of streamXml(entry.read(), parser)) {
@@ -145,7 +145,7 @@ async function* streamRows(
   yield rows;
 }
 
-/** Only a formula that returns a text can have an empty result. */
+/** Whether a formula has no cached result. An empty result counts only if the formula returns a text. */
 const lacksResult = ({ formula, value, type }: StoredCell, { isCalculated }: Workbook): boolean =>
   formula !== undefined && (!isCalculated || value === undefined || (value === '' && type !== 'str'));
 

@@ -3,7 +3,7 @@ import type { Sheet, SheetCell, SheetColumn } from './sheet.ts';
 
 const numberFormats = { money: '"$"#,##0.00', percent: '0.0%' } as const;
 
-/** In characters. A number that does not fit into its column shows as `####`. */
+/** Column widths are in characters. A number that does not fit into its column shows as `####`. */
 const minWidth = 12;
 const maxWidth = 60;
 

@@ -3,7 +3,7 @@
 import { Parser } from 'saxen';
 import { type Chunks, toUtf8 } from '../../src/client/files/decode.ts';
 
-/** Values are as written: `decodeXml` resolves their references. */
+/** Raw attribute values. `decodeXml` resolves their entity and character references. */
 export type Attributes = Readonly<Record<string, string | undefined>>;
 
 /** Element names come without their prefix, which some programs add and Excel omits. */
@@ -13,7 +13,9 @@ export interface XmlListener {
   text?(text: string): void;
   /** Returns where `readAhead` should be tried next, from `start` on. That may be in a comment or CDATA section. */
   findAhead?(xml: string, start: number): number | undefined;
-  /** May read whole elements from `start` by itself, which are then not reported. Returns the position after them. */
+  /**
+   * A fast path that may consume whole elements from `start`, bypassing the parser. Returns the position after them.
+   */
   readAhead?(xml: string, start: number): number;
 }
 
@@ -49,13 +51,13 @@ export async function* streamXml(
   parser.on('text', (text) => listener.text?.(decodeXml(text)));
   parser.on('cdata', (text) => listener.text?.(text));
 
-  /** Gives the parser all that the listener does not read by itself. */
+  /** Feeds the parser everything that the listener's `readAhead` does not consume. */
   const write = (xml: string) => {
     let at = 0;
     for (;;) {
       const start = listener.findAhead?.(xml, at + 1);
       if (start === undefined) break;
-      // Only if the parser reports the last `<` before `start` as a tag is it outside of comments and CDATA.
+      // `start` is outside of comments and CDATA only if the parser reports the last `<` before it as a tag.
       const lastTag = Math.max(at, xml.lastIndexOf('<', start - 1));
       parser.write(xml.slice(at, lastTag));
       const tagsBefore = tags;

@@ -18,9 +18,9 @@ const maxUnpackedBytes = 2 * 2 ** 30;
 const maxEntries = 10_000;
 
 export interface ZipEntry {
-  /** With its folders. */
+  /** The path within the archive, including folders. */
   readonly path: string;
-  /** Unpacked, in bytes. An entry that turns out larger is damaged. */
+  /** The uncompressed size in bytes. An entry that turns out larger is damaged. */
   readonly size: number;
   /** @throws {ExplainedError} if the entry is damaged; a wrong checksum shows only after its last chunk */
   read(): Chunks;
@@ -70,7 +70,10 @@ export function findEntryKind({ path }: ZipEntry): 'archive' | 'workbook' | 'csv
   return /\.(?:json|ndjson|jsonl)$/i.test(path) ? 'json' : undefined;
 }
 
-/** Reads an entry ahead of its use. The checksum comes last, and by then an import would have stored damaged plans. */
+/**
+ * Verifies an entry's checksum before the entry is used. A mismatch shows only after the last chunk, and by then an
+ * import would have stored damaged plans.
+ */
 export async function verifyEntry(entry: ZipEntry): Promise<void> {
   for await (const _ of entry.read());
 }

@@ -17,6 +17,9 @@ const needsApostrophe = (text: string, isCsv: boolean): boolean =>
 export const removeApostrophe = (text: string, isCsv: boolean): string =>
   text.startsWith("'") && needsApostrophe(text.slice(1), isCsv) ? text.slice(1) : text;
 
-/** A workbook's cells have types, so there, only a text's own apostrophe needs protection. */
+/**
+ * Protects a text from conversion by a spreadsheet. A workbook's cells have types, so there, only a text that already
+ * begins with an apostrophe may need another.
+ */
 export const addApostrophe = (text: string, isCsv: boolean): string =>
   (isCsv || text.startsWith("'")) && needsApostrophe(text, isCsv) ? `'${text}` : text;

@@ -11,7 +11,7 @@ const outOfNetwork = 'out-of-network';
 const shownMembers = ['_org', 'objectId', 'objectType', 'code', 'name', ...priceMembers];
 const isAmbiguous = 'is for a benefit that the plan has twice. Change it in the editor';
 
-/** A benefit without a code goes by that of its name, so that a row does not add it a second time. */
+/** Derives a missing code from the benefit's name, so that a row does not add the benefit a second time. */
 export const toBenefitCode = ({ code, name }: Benefit): string => code ?? toServiceCode(name);
 
 const listBenefits = ({ benefits = [] }: Plan, code: string): Benefit[] =>
@@ -97,7 +97,7 @@ export function toBenefitColumn(code: string): Column<Price> {
 }
 
 export function toOutOfNetworkColumn(code: string): Column<Price> {
-  // A tier has no `covered`. Its text says that instead.
+  // A network tier has no `covered` property, so coverage is derived from the text of its price.
   const findPrice = (plan: Plan): Price | undefined => {
     const tier = findTier(findBenefit(plan, code), outOfNetwork);
     return tier && { ...tier, covered: toPrice(tier) !== notCovered };

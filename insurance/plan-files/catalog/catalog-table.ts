@@ -16,15 +16,15 @@ import { findExceededLimit, maxColumns } from './limits.ts';
 /** Reads the same plans as were passed to `add`. */
 type ReadPlansAgain = () => AsyncIterable<PlanAtRevision> | Iterable<PlanAtRevision>;
 
-/** `objectId` and `revision` take the other two. */
+/** Two columns are reserved for `objectId` and `revision`. */
 const maxValueColumns = maxColumns - 2;
 const maxNamedColumns = 20;
 /** A spreadsheet rounds a longer number. */
 const maxDigits = 15;
 
 /**
- * Writes one row for each plan. Every plan fits, because an import keeps what a row does not show. Columns are added
- * first and plans written later, so only xlsx keeps the table in memory.
+ * Exports plans with one row each. Any plan can be exported, because an import keeps the values that a row does not
+ * show. A first pass (`add`) collects the columns and a second writes the rows, so only xlsx keeps the table in memory.
  */
 export class CatalogTable {
   /** How many plans have a value under each header, apart from custom fields. */

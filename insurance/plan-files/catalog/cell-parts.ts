@@ -1,4 +1,4 @@
-/** Takes from a company's cells the parts that state one value of a plan. */
+/** Extracts single plan values from cells that contain more than one, or that repeat each other. */
 import type { Price } from '../../rules/care/cost-sharing.ts';
 import { american, type Notation } from '../../sheets/notation.ts';
 import { type Cell, textOf } from '../../sheets/row.ts';
@@ -13,7 +13,9 @@ export function findTypeInName(name: string): string | undefined {
   return other === undefined ? type?.replace(/^HMO.?POS$/, 'HMO-POS') : undefined;
 }
 
-/** In `$1,500 / Not Covered`, the other half says that the plan has no such deductible. */
+/**
+ * Whether half of a pair says that the plan has no such deductible, as the second half of `$1,500 / Not Covered` does.
+ */
 export const isUncoveredHalf = (cell: Cell, { name, half }: Target): boolean =>
   half !== undefined &&
   /.deductible$/i.test(name) &&

@@ -20,7 +20,7 @@ export { findCellNotation, isFault };
 
 export const toFault = (text: string): Cell => ({ kind: 'fault', text });
 
-/** Returns a cell that Planbase has worded, to which the file's notation does not apply. */
+/** Wraps a generated text as a numeric cell, so that the file's number notation is not applied to it. */
 const toExactCell = (text: string): Cell => ({ kind: 'number', text });
 
 export const isEmpty = (cell: Cell): boolean => isNull(cell) || (!isFault(cell) && saysNothing(textOf(cell)));
@@ -28,7 +28,7 @@ export const isEmpty = (cell: Cell): boolean => isNull(cell) || (!isFault(cell) 
 const onlyColumn = new Map([['', 0]]);
 const nowhere = { file: '', row: 0 };
 
-/** Reads a cell as every table does, without reporting it. A database's null is blank. */
+/** Parses a cell with `Row.cell`, but does not report it if it is unreadable. A database's null is blank. */
 export function readCell<Value>(cell: Cell, parse: Parse<Value>, notation: Notation): Reading<Value> {
   if (isNull(cell)) return { kind: 'blank' };
   return new Row([{ cells: [cell], columns: onlyColumn, place: nowhere, notation }], () => {}).cell(
@@ -54,7 +54,10 @@ export function splitPair(text: string): string[] {
   return marked.split('\0').map((half) => half.trim());
 }
 
-/** Each label is only removed from the half that goes where it says. Any other then makes its half unreadable. */
+/**
+ * Strips a label such as `Family:` from half of a pair, if the label agrees with the target column `name`. A
+ * contradicting label stays, and makes the half unreadable.
+ */
 function removeLabel(half: string, name: string): string {
   const network = name.startsWith('out-of-network ') ? /^out[- ]of[- ]network:?/i : /^in[- ]network:?/i;
   const person = /family/i.test(name)
@@ -65,14 +68,14 @@ function removeLabel(half: string, name: string): string {
 }
 
 /**
- * Returns one side of a pair. A single value is the first side.
+ * Returns one side of a pair such as `$500/$1,000`. A single value is the first side.
  *
- * @param name the column that gets it
+ * @param name the standard header of the value that this side fills
  */
 export function takeHalf(cell: Cell, half: 0 | 1, name: string): Cell {
   if (isFault(cell)) return cell;
   if (isMarked(cell)) {
-    // The mark could be in either half.
+    // The superscript or struck-out part could be in either half.
     const taken = takeHalf(textOf(cell), half, name);
     return typeof taken === 'string' && /\d/.test(taken) ? toMarked(taken) : taken;
   }
@@ -85,7 +88,7 @@ export function takeHalf(cell: Cell, half: 0 | 1, name: string): Cell {
   return removeLabel(half === 0 ? first : second, name);
 }
 
-/** Makes one cell of those of several columns with one meaning. Prices are combined, and other values must agree. */
+/** Merges the cells of several columns that map to the same value. Prices are combined, and other values must agree. */
 export function combineCells(cells: readonly Cell[], column: Column | undefined, notation: Notation): Cell {
   const filled = cells.filter((cell) => !isEmpty(cell));
   const [first = cells.find(textOf) ?? ''] = filled;
@@ -105,7 +108,10 @@ function combinePrices(cells: readonly Cell[], notation: Notation): Cell | undef
   return toPriceCell([...texts].join(' and '), cells);
 }
 
-/** An amount keeps a stored price's terms, and words do not. So a written `$0` must not become `No charge`. */
+/**
+ * Wraps a generated price as a cell. If the original cells have digits, `No charge` becomes `$0 copay`: an amount keeps
+ * the stored price's terms, such as "after deductible," whereas `No charge` would replace them.
+ */
 export function toPriceCell(text: string, written: readonly Cell[]): Cell {
   const hasAmount = written.some((cell) => /\d/.test(textOf(cell)));
   return toExactCell(hasAmount ? text.replace('No charge', '$0 copay') : text);

@@ -1,28 +1,28 @@
 import type { Plan } from '../../../src/plan/types.ts';
 import type { Parse } from '../../sheets/row.ts';
 
-/** A column of a catalog knows one value of a plan. Imports and exports use the same columns. */
+/** Reads and writes one value of a plan in a catalog (a table with one row per plan), for both imports and exports. */
 export interface Column<Value = unknown> {
   /** An `amount` is in dollars. All kinds but `text` depend on how a file writes numbers and dates. */
   readonly kind: 'text' | 'number' | 'date' | 'amount' | 'price';
   readonly read: Parse<Value>;
-  /** What to say about a text that `read` refuses. Default: what every table says. */
+  /** The message for a text that `read` refuses. Default: the general message about unreadable cells. */
   readonly problem?: string | undefined;
-  /** Whether `read` returns the one spelling that filters find, which then replaces another stored one. */
+  /** Whether `read` returns the canonical spelling that filters need, which then replaces any other stored spelling. */
   readonly correctsSpelling?: boolean;
   /** Returns the cell that an export writes. */
   show(plan: Plan): string | number | undefined;
   /** Whether the plan has a value here. Needed only where `show` may leave one out. */
   hasValue?(plan: Plan): boolean;
-  /** Returns a value in words, for the review. Default: as it is. */
+  /** Formats a value for the review of columns. By default, the value is shown unformatted. */
   describe?(value: Value): string;
-  /** Sets the value of a cell with this text, or returns why that is not possible. */
+  /** Sets `value`, which was parsed from `text`, in the draft. Returns an error message if that is not possible. */
   put(draft: Plan, value: Value, text: string): string | undefined;
-  /** Absent if a plan needs the value. */
+  /** Absent if the value is required. */
   remove?(draft: Plan): void;
   /** Whether `remove` would leave the plan as it is, although an export shows something. */
   hasNothingToRemove?(plan: Plan): boolean;
-  /** Whether the cell says less than the plan has, so that putting its value removes something. */
+  /** Whether `put` would lose stored detail, as when `Covered` replaces a price. */
   saysLess?(plan: Plan, value: Value): boolean;
   /** Whether the stored value has another type than the column, so that even the same text changes it. */
   hasOtherType?(plan: Plan): boolean;

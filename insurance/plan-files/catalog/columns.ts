@@ -22,7 +22,7 @@ import {
   writeCustom,
 } from './custom-cells.ts';
 
-/** These say which plan a row is about. */
+/** The columns that identify a row's plan. */
 export const keyColumns: readonly string[] = ['objectId', 'plan', 'revision'];
 
 /** Excel cuts a longer cell, which only a list can be. */
@@ -30,7 +30,7 @@ const maxCellLength = 32_767;
 
 type Reader = Pick<Column, 'kind' | 'read' | 'describe'>;
 
-/** A line break in a name only makes it fit into its cell. */
+/** Reads a name. Line breaks become spaces, since they only wrap the name within its cell. */
 const readName = (text: string): string | undefined =>
   saysNothing(text) || /^(?:NaN|nan)$/.test(text) ? undefined : text.replaceAll(/ ?[\t\r\n]+ ?/g, ' ');
 
@@ -75,12 +75,13 @@ function toTierAmount(tier: string, name: (typeof amounts)[number]): Column {
   };
 }
 
-/** Whether the plan's copay follows its benefits. That includes the 0 of a plan without prices. */
+/** Whether the plan's own copay equals the highest copay of its benefits, or is 0 in a plan without prices. */
 export const hasDerivedCopay = (plan: Plan): boolean => ofCosts(plan).copay === findHighestCopay(plan);
 
 const planCopay: Column = {
   ...toProperty('copay', asAmount, ofCosts),
-  // If an export showed a derived copay, its second import would freeze an outdated one.
+  // A derived copay is not exported. After one import changed the benefits, a second import of the same file would
+  // store the outdated copay as an explicit one.
   show: (plan) => (hasDerivedCopay(plan) ? undefined : ofCosts(plan).copay),
   hasValue: () => true,
 };

@@ -23,7 +23,8 @@ export function compareCell(cell: Cell, column: Column, plan: Plan, notation: No
   // Stored texts include `NULL` and `#N/A`, which would be read as a blank and as an error.
   if (text === shown && isComparable) return same;
   const { kind, value } = readCell(cell, column.read, notation);
-  // A spreadsheet saves an exported 1.2500 as 1.25, but 1.1250 as 1.125, which by itself could be either of two amounts.
+  // An unchanged exported number may be ambiguous by itself: 1.125 could also mean 1,125. Padding it to 1.1250 does not
+  // help, because a spreadsheet drops the zero.
   if (kind === 'unreadable' && text === String(exported) && isComparable) return same;
   if (kind === 'unreadable') {
     // A spreadsheet's error, such as `#REF!`, has its own explanation.

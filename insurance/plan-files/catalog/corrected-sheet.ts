@@ -1,4 +1,7 @@
-/** Shows a company's sheet under Planbase's own headers, by the corrections for it. */
+/**
+ * A view of a company's sheet under Planbase's standard headers. It applies "corrections": rules that map a column to
+ * plan values, replace a cell's text, or set a default.
+ */
 
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { type Correction, toPlain } from '../../people-files/census/corrections.ts';
@@ -15,24 +18,26 @@ import { findScale, qualifyPrice } from './qualified-prices.ts';
 import { defaultHeader } from './review-types.ts';
 import { type CatalogSheet, inferNotation, listTitles, type SheetColumn, type SheetRow } from './sheet.ts';
 
-/** A column of the sheet, as far as it fills one value of a plan. */
+/** The mapping of one column of the sheet to one value of a plan. */
 export interface Source {
   readonly column: SheetColumn;
   readonly target: Target;
-  /** Returns the target's part of a cell, with corrected values, but without what its `share` and `term` say. */
+  /**
+   * Returns the target's part of a cell, after any replacement of its text. Ignores `target.share` and `target.term`.
+   */
   take(cell: Cell): Cell;
-  /** The same, but with those. */
+  /** Like `take`, but also applies `target.share` and `target.term` to a price. */
   convert(cell: Cell): Cell;
 }
 
 export class CorrectedSheet {
   readonly sheet: CatalogSheet;
   readonly corrections: readonly Correction[];
-  /** In the order of the corrections, in which keys are joined. */
+  /** Ordered like the corrections. The parts of a composite key are joined in this order. */
   readonly sources: readonly Source[];
-  /** The values that the sheet fills, without its keys. They are sorted, so a benefit precedes its other network. */
+  /** The plan values that the sheet fills, except keys. Sorted, so a benefit precedes its out-of-network price. */
   readonly columns: ReadonlyMap<string, Column>;
-  /** An empty text says that somebody has chosen to have no default. */
+  /** Default values by standard header. An empty text means that somebody has chosen to have no default. */
   readonly defaults: ReadonlyMap<string, string>;
   readonly notation: Notation;
   /** False for a sheet with `objectId`, or with only Planbase's own headers. */
@@ -103,7 +108,7 @@ export class CorrectedSheet {
     return text ? findColumn(name)?.read(text, american) : undefined;
   }
 
-  /** Names a cell by the sheet's own header and text. */
+  /** Describes an unreadable cell with the sheet's original header and text. */
   toUnreadable(row: SheetRow, name: string, problem?: string): UnreadableCell {
     const columns = this.listSources(name).map(({ column }) => column);
     const texts = columns.map(({ at }) => textOf(row.cells[at])).filter(Boolean);
@@ -127,7 +132,7 @@ function listTargets({ columns }: CatalogSheet, corrections: readonly Correction
   });
 }
 
-/** @param corrections those of the column's values */
+/** @param corrections the corrections that replace cell texts in this column */
 export function toSource(
   column: SheetColumn,
   target: Target,
@@ -154,7 +159,9 @@ export function toSource(
   return { column, target, take, convert: (cell) => qualifyPrice(take(cell), target, scale, notation) };
 }
 
-/** A key that lacks a part is blank, because it could be that of another plan. */
+/**
+ * Joins the parts of a composite key. Returns a blank if a part is missing, since the rest could match another plan.
+ */
 function joinKey(parts: readonly Cell[]): Cell {
   if (parts.every(isEmpty) || !parts.every(textOf)) return '';
   // An accented letter can be one character or two, and a space can be of several kinds. They all look the same.

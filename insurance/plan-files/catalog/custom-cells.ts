@@ -1,4 +1,4 @@
-/** How a custom value stands in a cell. The header names the type, because a CSV file has none. */
+/** Reads and writes custom values in cells. The header names the type, because CSV cells have none. */
 import { hasMisplacedComma } from '../../rules/written-values.ts';
 import { readDay, readNumber, readText, readYesNo, saysNothing } from '../../sheets/cells.ts';
 import { exact } from '../../sheets/notation.ts';
@@ -43,7 +43,7 @@ function readJson(text: string): unknown {
   }
 }
 
-/** In the order in which an export tries them. */
+/** The types of custom columns, in the order in which an export tries them. */
 export const customTypeNames = ['number', 'yes/no', 'date', 'text', 'list', 'json'] as const;
 export type CustomType = (typeof customTypeNames)[number];
 
@@ -56,7 +56,7 @@ export const customTypes: Readonly<Record<CustomType, Parse<unknown>>> = {
   json: readJson,
 };
 
-/** What to write instead of an unreadable cell. Numbers and dates are explained as in every table. */
+/** The messages for unreadable cells, by type. Numbers and dates get the general messages. */
 export const customProblems: Readonly<Partial<Record<CustomType, string>>> = {
   'yes/no': 'is neither yes nor no: write Yes or No',
   json: 'is not JSON, which a column of mixed types needs: write a number as 1250.50, without $, %, or commas, and a text in double quotes. For numbers only, change (json) to (number) in the header',
@@ -69,7 +69,7 @@ export function writeCustom(value: unknown, type: CustomType): string | number {
   return Array.isArray(value) ? value.join('; ') : String(value);
 }
 
-/** Whether a value is read back as it is from a column of this type. */
+/** Whether a value survives a round trip through a column of this type. */
 export function fitsType(value: unknown, type: CustomType): boolean {
   const text = String(writeCustom(value, type));
   return text.trim() !== '' && JSON.stringify(customTypes[type](text, exact)) === JSON.stringify(value);

@@ -1,4 +1,7 @@
-/** Tells catalogs from the other layouts, whose detection is so generous that it also claims companies' sheets. */
+/**
+ * Distinguishes catalogs (tables with one row per plan) from the other file layouts, whose detection is so lenient that
+ * it also matches companies' own sheets.
+ */
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { findSaved } from '../../people-files/census/corrections.ts';
 import { textOf } from '../../sheets/row.ts';
@@ -11,7 +14,7 @@ import { isSerffTemplate } from '../unread-layouts.ts';
 import { isOwnHeader } from './columns.ts';
 import type { ColumnChoices } from './review-types.ts';
 
-/** Files were refused as another layout, but would be read as a catalog if somebody said that they are one. */
+/** Thrown if another layout's reader refuses files that could be read as a catalog, should the user choose that. */
 export class OtherLayoutError extends ExplainedError {
   constructor(cause: ExplainedError) {
     super(
@@ -21,7 +24,7 @@ export class OtherLayoutError extends ExplainedError {
   }
 }
 
-/** `faulty` is a header that was probably meant for another layout, which refuses it. */
+/** Which other layout a table resembles. `faulty`: its header seems meant for another layout, but is invalid there. */
 type Resemblance = 'simple table' | 'other file' | 'faulty' | undefined;
 
 function findResemblance(table: Table): Resemblance {
@@ -62,7 +65,7 @@ export function findKnownHeaderRow(table: Table, { saved = [] }: ColumnChoices =
   return at === -1 ? undefined : at + 1;
 }
 
-/** Whether the tables of an import are to be tried as catalogs. Beside a table of another layout, none is. */
+/** Whether the tables of an import should be tried as catalogs. False if any of them has another layout. */
 export function mayBeCatalogs(tables: readonly Table[], choices: ColumnChoices = {}): boolean {
   const { isCatalog, isAccepted, given = [] } = choices;
   const isChosen = isCatalog || isAccepted || given.length > 0;

@@ -22,7 +22,7 @@ export interface CatalogRow {
   readonly key: RowKey;
 }
 
-/** What is wrong with a row's cells, by their column. Undefined says that a cell is not in a recognized format. */
+/** Error messages for a row's cells, by column. Undefined means that the cell is not in a recognized format. */
 type Faults = Map<string, string | undefined>;
 
 interface Edit {
@@ -35,7 +35,7 @@ export function editPlan(given: CatalogRow, stored: Plan, removesMissing: boolea
   const { sheet, row } = given;
   const edits = [...sheet.columns].flatMap(([name, column]): Edit[] => {
     const change = compareCell(sheet.cell(row, name), column, stored, sheet.notation);
-    // The plan has got this value from the default, and the sheet is as it was then.
+    // A blank cell is no change if the stored value equals the default, which an earlier import would have filled in.
     const isDefault =
       change.kind === 'blank' &&
       compareCell(sheet.defaults.get(name) ?? '', column, stored, american).kind === 'same';
@@ -52,7 +52,8 @@ export function editPlan(given: CatalogRow, stored: Plan, removesMissing: boolea
     draft,
     edits.filter((edit) => !kept.includes(edit)),
   );
-  // A company's sheet has the same unreadable cell every month. If it has no stored value, none can become outdated.
+  // A company's sheet has the same unreadable cell every month. Such a cell does not block the update if the plan has
+  // no value in that column, since no stored value can then become outdated.
   const harmless = edits
     .filter(({ name, column }) => sheet.isCompanySheet && faults.has(name) && !hasValue(column, stored))
     .map(({ name }) => name);
@@ -107,7 +108,7 @@ export function createPlan(given: CatalogRow, org: string): StatedValues {
 function toEmptyPlan(_org: string, objectId: string): Plan {
   const planCostShares = { _org, objectId: `${objectId}:costs`, objectType: 'membercostshare' };
   const empty = { _org, objectId, objectType: 'plan', planCostShares, linkedPlanServices: [], benefits: [] };
-  // `checkRequired` lets no plan pass that still lacks a required property.
+  // The cast is safe, because `checkRequired` rejects a plan that still lacks a required property.
   return empty as unknown as Plan;
 }
 
@@ -118,7 +119,8 @@ function applyEdits(draft: Plan, edits: readonly Edit[]): Faults {
     const problem = change.kind === 'value' ? column.put(draft, change.value, change.text) : undefined;
     if (problem !== undefined) faults.set(name, problem);
   }
-  // In reverse, so that a benefit has lost its price out of network when it is decided whether anything of it is left.
+  // Removes in reverse order, so that a benefit's out-of-network price is gone before `remove` decides whether the
+  // benefit has anything left to keep.
   for (const { name, column } of edits.filter(({ change }) => change.kind === 'blank').reverse()) {
     if (column.remove === undefined) faults.set(name, 'has no value, but cannot be removed from a plan');
     else column.remove(draft);
@@ -126,7 +128,10 @@ function applyEdits(draft: Plan, edits: readonly Edit[]): Faults {
   return faults;
 }
 
-/** Leaves a new plan without a copay if searches would take its 0 for a real price. */
+/**
+ * Defaults a new plan's copay to the highest copay of its benefits. If they have no prices, and searches would take the
+ * resulting 0 for a real price, the copay stays unset.
+ */
 function deriveCopay(draft: Plan, faults: Faults): void {
   const costs = draft.planCostShares;
   if (costs.copay !== undefined || faults.has('planCopay')) return;
@@ -148,7 +153,9 @@ function checkRequired({ planYear, planType, planCostShares }: Plan, faults: Fau
   return lacking.length === 0;
 }
 
-/** A client's own ID may end in four digits that are no year. */
+/**
+ * Returns the year in a plan's ID, if it is plausible. A client's own ID may end in four digits that are not a year.
+ */
 function findYearInId({ objectId }: Plan): number | undefined {
   const year = parseObjectId(objectId)?.planYear ?? 0;
   return year >= 1900 && year < 3000 ? year : undefined;
@@ -174,7 +181,7 @@ function checkCustomFields({ custom = {} }: Plan, faults: Faults): boolean {
   return false;
 }
 
-/** @param harmless the columns whose faults do not hold up the plan */
+/** @param harmless the columns whose errors do not block the plan */
 function toValues(
   { sheet, row, key }: CatalogRow,
   plan: Plan | undefined,

@@ -15,7 +15,7 @@ export type RowKey = Pick<StatedPlan, 'id' | 'planYear' | 'objectId' | 'revision
 export const findKeyColumn = (sheet: CorrectedSheet): string =>
   sheet.listSources('objectId').length > 0 ? 'objectId' : 'plan';
 
-/** Returns the cell that is at fault if the row does not show its plan. */
+/** Returns the key of a row's plan, or the cell that prevents identifying the plan. */
 export function identifyRow(sheet: CorrectedSheet, row: SheetRow, org: string): RowKey | UnreadableCell {
   const refuse = (name: string, problem?: string) => sheet.toUnreadable(row, name, problem);
   if (row.isShifted)
@@ -30,7 +30,8 @@ export function identifyRow(sheet: CorrectedSheet, row: SheetRow, org: string): 
   const keyCell = sheet.cell(row, 'plan');
   const key = textOf(keyCell);
   const idCell = sheet.cell(row, 'objectId');
-  // A stored ID may be any text, even one with spaces around it. A row with a revision creates no plan by mistake.
+  // A stored ID may be any text, even with spaces around it. So the ID is taken verbatim if the row has a revision,
+  // which is safe because such a row never creates a plan.
   const written = typeof idCell === 'string' ? idCell : idCell.text;
   const objectId = revision === undefined ? written.trim() : written;
   if (objectId !== '') {

@@ -1,4 +1,6 @@
-/** A catalog is held in memory, because its review looks at all values. These limits are for all sheets of an import. */
+/**
+ * A catalog is held in memory, because its review looks at all values. These limits are for all sheets of an import.
+ */
 import { count } from '../../../src/lib/count.ts';
 
 export const maxColumns = 2_000;

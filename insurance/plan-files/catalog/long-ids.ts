@@ -6,7 +6,7 @@ import type { ColumnChoices } from './review-types.ts';
 
 /** The contract's limit for an `objectId`. */
 const maxIdLength = 128;
-/** With this much room left in every ID, the organization's name is not worth a request. */
+/** If every ID has room for an organization name of this length, the request for the actual name is skipped. */
 const longOrgLength = 64;
 
 const fits = (id: string, room = 0): boolean => [...id].length + room <= maxIdLength;

@@ -1,17 +1,20 @@
-/** What a correction can say about a column: `plan, planName`, `deductible / familyDeductible`, or `ignore`. */
+/**
+ * Parses and writes a column's "meaning," the text that maps it to plan values: `plan, planName` (the cell fills both),
+ * `deductible / familyDeductible` (the cell has a pair), or `ignore`.
+ */
 import { type Correction, ignore } from '../../people-files/census/corrections.ts';
 import { findColumn, isOwnHeader } from './columns.ts';
 
 /** How to read the numbers of a price column. */
 export const shares = ['plan pays', 'coinsurance', 'fractions'] as const;
-/** What holds for the prices of a column that do not mention the deductible. */
+/** The deductible rule to assume for a column's prices that do not mention the deductible. */
 export const terms = ['no deductible', 'after deductible'] as const;
 
 /** One value of a plan that a column fills. */
 export interface Target {
   /** One of Planbase's own headers. */
   readonly name: string;
-  /** The side of the slash that it gets. Undefined if it gets the whole cell. */
+  /** Which side of a pair such as `$500/$1,000` has the value. Undefined for the whole cell. */
   readonly half?: 0 | 1 | undefined;
   readonly share?: (typeof shares)[number] | undefined;
   readonly term?: (typeof terms)[number] | undefined;
@@ -35,7 +38,7 @@ function parseList(text: string, half?: Target['half']): (Target | undefined)[] 
   return text.trim() === ignore ? [] : text.split(',').map((each) => parseTarget(each.trim(), half));
 }
 
-/** Returns no targets for `ignore`, and undefined for a text that is no meaning. */
+/** Returns no targets for `ignore`, and undefined if the text is invalid. */
 export function parseMeaning(meaning: string): readonly Target[] | undefined {
   // The slash of the type `yes/no` splits nothing.
   const [first = '', second, third] = meaning.split(/\/(?!no\))/);

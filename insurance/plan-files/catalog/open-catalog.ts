@@ -37,7 +37,8 @@ export async function openCatalog(
   const found = tables.map(
     (table) => findKnownHeaderRow(table, choices) ?? (choices && findHeaderRow(table)),
   );
-  // Beside a sheet of plans, a narrow one with the same key is a lookup table, such as a list of contacts.
+  // The key column alone identifies a header only if no table has a better one. Next to a sheet of plans, a narrow
+  // sheet with the same key is a lookup table, such as a list of contacts.
   const headerRows = found.some(Boolean) ? found : tables.map((table) => findKeyRow(table, choices));
   for (const [at, table] of tables.entries()) {
     const headerRow = headerRows[at];
@@ -59,11 +60,12 @@ export async function openCatalog(
       requireConfirmed(columns);
       for (const table of skipped.filter(({ beginning }) => beginning.length > 0)) {
         const text = `${nameTable(table)} was skipped, because no deductible or price was found in it. If it has plans, import it by itself.`;
-        // A workbook may have other sheets, such as instructions, but somebody has meant a file to be read.
+        // A skipped sheet of a used workbook, such as instructions, only gets a note. A wholly skipped file is reported
+        // as a gap, because the user meant it to be read.
         const isFileUsed = sheets.some(({ sheet }) => sheet.table.file === table.file);
         yield { kind: isFileUsed ? 'note' : 'gap', text };
       }
-      // The web app skips the review of saved columns, but a new row may have a longer key.
+      // Warns here, too, because the web app skips the review of saved columns, and a new row may have a longer key.
       for (const { corrected } of used.filter(isKnown))
         for (const text of await warnOfLongIds(corrected, { findOrg: async () => org }))
           yield { kind: 'note', text, isWarning: true };
@@ -81,7 +83,9 @@ const hasCosts = ({ corrected }: SettledSheet): boolean =>
 
 const hasKey = ({ corrected }: SettledSheet): boolean => corrected.listSources('plan').length > 0;
 
-/** Leaves out sheets such as a list of contacts, whose questions nobody could answer, if others look more like plans. */
+/**
+ * Leaves out sheets such as a list of contacts, whose questions nobody could answer, if others look more like plans.
+ */
 function chooseSheets(sheets: readonly SettledSheet[]): readonly SettledSheet[] {
   const withPlans = sheets.filter((sheet) => isKnown(sheet) || hasCosts(sheet));
   if (withPlans.length > 0) return withPlans;

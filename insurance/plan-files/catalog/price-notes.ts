@@ -11,7 +11,9 @@ const listWithoutTerms = (plan: Plan | undefined): string[] =>
     .filter((benefit) => isPriced(benefit) && benefit.deductibleApplies === undefined)
     .map(({ objectId }) => objectId);
 
-/** Says once for a whole catalog what follows from the prices that its rows leave out. */
+/**
+ * Collects summary notes about derived copays, unknown copays, and prices that do not say if the deductible applies.
+ */
 export class PriceNotes {
   #derivedCopays = 0;
   #unknownCopays = 0;

@@ -35,7 +35,9 @@ export function toUsualWords(text: string): string {
 export const isPriced = ({ copay, coinsurance }: Price): boolean =>
   copay !== undefined || coinsurance !== undefined;
 
-/** Returns the number of `0.25` or `20 after deductible`, where no sign or word says whether it is dollars or a share. */
+/**
+ * Returns the number of `0.25` or `20 after deductible`, where no sign or word says whether it is dollars or a share.
+ */
 export function readBareNumber(
   text: string,
   notation: Notation,
@@ -50,9 +52,9 @@ export function readBareNumber(
 export const readCatalogPrice: Parse<Price> = (text, notation) => {
   if (text.length > maxPriceLength) return undefined;
   const words = toUsualWords(text);
-  // A bare "No" is not among these, because under "Copay" it could mean that the service is free.
+  // A bare "No" is not read as "not covered," because under "Copay" it could mean that the service is free.
   if (words === 'covered' || words === 'not covered') return { covered: words === 'covered' };
-  // One cell has both kinds of price, so 0.25 could be 25% or 25 cents.
+  // The cell may hold a copay or coinsurance, so 0.25 could be 25 cents or 25%.
   const bare = readBareNumber(words, notation)?.number ?? 0;
   if (bare > 0 && bare < 1) return undefined;
   const read = readPrice(

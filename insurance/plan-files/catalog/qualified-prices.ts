@@ -1,4 +1,4 @@
-/** Applies what somebody has said about a whole column of prices, such as `(plan pays)`. */
+/** Applies a column's qualifiers, such as `(plan pays)` or `(after deductible)`, to each of its prices. */
 import type { Price } from '../../rules/care/cost-sharing.ts';
 import { exact, type Notation } from '../../sheets/notation.ts';
 import { type Cell, isMarked, textOf } from '../../sheets/row.ts';
@@ -17,7 +17,7 @@ export function findScale(cells: readonly Cell[], notation: Notation): Scale {
   return cells.some((cell) => /[$%]/.test(textOf(cell))) ? undefined : 100;
 }
 
-/** Returns a cell that says the whole price by itself. */
+/** Rewrites a cell to include its column's qualifiers: `80%` under `(plan pays)` becomes `20% coinsurance`. */
 export function qualifyPrice(cell: Cell, { share, term }: Target, scale: Scale, notation: Notation): Cell {
   if ((share === undefined && term === undefined) || isFault(cell) || isMarked(cell) || isEmpty(cell))
     return cell;
@@ -47,7 +47,7 @@ function readStated(
 }
 
 function toMemberShare(price: Price, text: string): Price | undefined {
-  // "No charge," "Covered 100%," and "Not covered" mean the same from both sides.
+  // "No charge," "Covered 100%," and "Not covered" are the same from the plan's and the member's point of view.
   if (!/\d/.test(text) || /you pay|100 ?% covered|^covered/i.test(text)) return price;
   // Only a member pays a copay.
   if (/co-?pay/i.test(text) && !text.includes('%')) return price;

@@ -66,7 +66,7 @@ export async function reviewSheet(
   };
 }
 
-/** Planbase's own headers leave no doubt about their cells, but a key still needs its year. */
+/** Lists the questions about a sheet. With only Planbase's own headers, the only one is about a missing plan year. */
 function ask(settled: SettledSheet, isExport: boolean): Question[] {
   const { corrected } = settled;
   if (!isExport) return listQuestions(settled);
@@ -140,7 +140,7 @@ interface Samples {
   readonly header: string;
   /** The unreadable and corrected values of the column, and then a few others. */
   readonly values: readonly ReviewedValue[];
-  /** In the whole column. */
+  /** The number of unreadable cells in the whole column, not only in the samples. */
   readonly unreadableCells: number;
 }
 

@@ -1,13 +1,19 @@
-/** What a person sees and says before a catalog is imported. It is plain data, which a worker can hand to the page. */
+/**
+ * The review that a user sees, and the choices that they make, before a catalog (a table with one row per plan) is
+ * imported. All are plain data, which a web worker can pass to the page.
+ */
 import type { Correction, SavedCorrections } from '../../people-files/census/corrections.ts';
 import type { Review } from '../../people-files/census/review.ts';
 
 export interface ColumnChoices {
-  /** Each applies to every sheet that has its header. */
+  /** The user's corrections for this import. Each applies to every sheet that has its header. */
   readonly given?: readonly Correction[];
-  /** Those for a sheet's headers apply, unless `given` says otherwise. Those for similar headers are proposed. */
+  /**
+   * Corrections saved by earlier imports. A set with the same headers as a sheet applies, unless `given` overrides it.
+   * A set with similar headers is only proposed.
+   */
   readonly saved?: readonly SavedCorrections[];
-  /** Whether the proposed meanings are right. That answers no question. */
+  /** Whether the user accepts the proposed meanings. Open questions still need their answers. */
   readonly isAccepted?: boolean;
   /** Whether the files have one row for each plan, although they resemble another layout. */
   readonly isCatalog?: boolean;
@@ -22,12 +28,14 @@ export interface Answer {
 }
 
 export interface Question {
-  /** Whole sentences, which name no flag and no control. */
+  /**
+   * Full sentences that mention no command-line flag or UI control, since both the command and the web app show them.
+   */
   readonly text: string;
   /** The columns that it is about, if any. */
   readonly headers: readonly string[];
   readonly answers: readonly Answer[];
-  /** The column whose default answers it, such as `planType`. */
+  /** The column, such as `planType`, for which giving a default value answers the question. */
   readonly defaultFor?: string;
   /** Whether the import can go on without an answer. It then reports the rows that it refuses. */
   readonly isOptional?: boolean;
@@ -44,9 +52,9 @@ export const needsAnswer = ({ isOptional, isAwaited = false }: Question): boolea
 /** How one sheet is read. Its `corrections` have every column's meaning and the defaults, ready to be saved. */
 export interface CatalogReview extends Review {
   readonly rowCount: number;
-  /** The `objectId` of the first plan, with `ORG` in place of the organization if it is made of a key. */
+  /** The `objectId` of the first plan. If it is built from a key column, `ORG` stands in for the organization. */
   readonly firstId: string | undefined;
-  /** What new plans get if they lack it, by the name of the column. */
+  /** The default values for new plans, by column name. */
   readonly defaults: Readonly<Record<string, string>>;
   readonly questions: readonly Question[];
   readonly warnings: readonly string[];
@@ -56,7 +64,7 @@ export interface CatalogReview extends Review {
   readonly isConfirmed: boolean;
 }
 
-/** Stands in place of a header, so that defaults are merged and saved like other corrections. */
+/** A pseudo-header for defaults, so that they are merged and saved like other corrections. */
 export const defaultHeader = '(default)';
 
 /** Returns the correction that gives new plans a value. An empty text says that there is no default. */

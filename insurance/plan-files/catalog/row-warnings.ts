@@ -17,7 +17,10 @@ export function listRowWarnings(given: CatalogRow, stored: Plan, edited?: Plan):
   return [...warnings, ...warnOfKeptTerms(given, edited), ...warnOfLackingColumns(given, stored, edited)];
 }
 
-/** A key may be unique only within one insurer, as Medicare's plan numbers are. */
+/**
+ * Warns if a row has both another name and another insurer than the stored plan, and so may be a different plan. A key
+ * may be unique only within one insurer, as Medicare's plan numbers are.
+ */
 function warnOfOtherPlan({ sheet, row, key }: CatalogRow, stored: Plan): RowWarning[] {
   const differs = (stated: unknown, former: string | undefined) =>
     typeof stated === 'string' && former !== undefined && toPlain(stated) !== toPlain(former);
@@ -46,7 +49,9 @@ function warnOfKeptTerms({ sheet, row, key }: CatalogRow, edited: Plan): RowWarn
   });
 }
 
-/** A column whose new header is not recognized becomes a custom field, and the value that it used to fill goes stale. */
+/**
+ * A column whose new header is not recognized becomes a custom field, and the value that it used to fill goes stale.
+ */
 function warnOfLackingColumns({ sheet }: CatalogRow, stored: Plan, edited: Plan): RowWarning[] {
   const storedFields = Object.keys(stored.custom ?? {});
   if (Object.keys(edited.custom ?? {}).every((name) => storedFields.includes(name))) return [];

@@ -1,4 +1,4 @@
-/** Finds the columns of saved corrections in a later version of their sheet. */
+/** Matches saved column mappings ("corrections") to the columns of a later version of their sheet. */
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { type Correction, type SavedCorrections, toPlain } from '../../people-files/census/corrections.ts';
 import { toLetters } from '../../sheets/column-letters.ts';
@@ -17,12 +17,15 @@ export interface GoneColumn {
 }
 
 interface Followed {
-  /** In the saved order, under today's headers. Those of a column that is gone have an empty header. */
+  /** The saved corrections in their order, under the current headers. The header is empty if the column is gone. */
   readonly corrections: readonly Correction[];
   readonly gone: readonly GoneColumn[];
 }
 
-/** A column that was saved by its letter follows its title: the second `PCP` stays the second, wherever that is. */
+/**
+ * Finds each saved column in the sheet. A column with a repeated title is saved by its letter, but matched by its
+ * occurrence: the second `PCP` stays the second `PCP`, wherever it has moved.
+ */
 export function followColumns(saved: SavedCorrections, { columns }: CatalogSheet): Followed {
   const titles = saved.headers.map(toPlain);
   const positions = locateLetters(saved);

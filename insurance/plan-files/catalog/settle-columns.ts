@@ -1,4 +1,6 @@
-/** Gives each column of a sheet its meaning: what was said, saved, or written in its header, or else a proposal. */
+/**
+ * Maps each column of a sheet to plan values: by the user's choice, a saved mapping, a standard header, or a proposal.
+ */
 
 import {
   type Correction,
@@ -24,7 +26,7 @@ type Origin = ReviewedColumn['source'];
 
 export interface SettledSheet {
   readonly corrected: CorrectedSheet;
-  /** By header. */
+  /** The meaning of each column, by header. */
   readonly meanings: ReadonlyMap<string, string>;
   readonly origins: ReadonlyMap<string, Origin>;
   readonly usesSaved: boolean;
@@ -108,7 +110,10 @@ function describeGone(gone: readonly GoneColumn[]): string[] {
   return [`The sheet no longer has ${names}. Stored values that have no column stay as they are.`];
 }
 
-/** A sheet that has only a few of the saved headers may be another sheet, or a much changed version of the same one. */
+/**
+ * Warns that saved mappings were not used because too few headers match. The sheet may be an unrelated one, or a
+ * heavily changed version of the saved one.
+ */
 function describeUnused(saved: readonly SavedCorrections[], titles: readonly string[]): string[] {
   const closest = findSimilar(saved, titles, 0);
   if (closest === undefined) return [];
@@ -120,7 +125,7 @@ function describeUnused(saved: readonly SavedCorrections[], titles: readonly str
   ];
 }
 
-/** Finds the saved catalog that shares the most headers with a sheet, if that is more than `minShare` of its own. */
+/** Finds the saved catalog that shares the most headers with a sheet. Over `minShare` of its headers must be shared. */
 function findSimilar(
   saved: readonly SavedCorrections[],
   titles: readonly string[],

@@ -27,7 +27,7 @@ export interface SheetColumn {
   readonly title: string;
   /** Its position in a row's cells. */
   readonly at: number;
-  /** All that are not blank, by their trimmed text. */
+  /** The column's distinct nonblank cells, by their trimmed text. */
   readonly values: ReadonlyMap<string, SheetValue>;
 }
 
@@ -40,12 +40,12 @@ export interface SheetRow {
 
 export interface CatalogSheet {
   readonly table: Table;
-  /** As a spreadsheet counts, from 1. */
+  /** The row number, counted from 1. */
   readonly headerRow: number;
   readonly columns: readonly SheetColumn[];
-  /** Without blank rows and totals. */
+  /** The data rows, without blank rows and totals. */
   readonly rows: readonly SheetRow[];
-  /** Judged by all numbers and dates. Once the meanings are known, only their columns count. */
+  /** A first guess from all numbers and dates. `CorrectedSheet` infers the notation again from the mapped columns. */
   readonly notation: Notation;
   readonly notes: readonly string[];
 }
@@ -54,12 +54,12 @@ export const listTitles = ({ columns }: CatalogSheet): string[] => columns.map((
 
 const hasLetters = (cell: Cell): boolean => /\p{L}/u.test(textOf(cell));
 
-/** Three copays, such as 15/50/90, are neither. */
+/** Excludes three copays such as 15/50/90, which only look like a date. */
 const isNumberOrDate = (text: string): boolean =>
   !hasLetters(text) && (!/\d[/-]\d/.test(text) || readDay(text) !== undefined);
 
 /**
- * @param size what the import's other sheets hold. This one is added
+ * @param size the running total of the import's sheets, to which this sheet is added
  * @throws {ExplainedError} as soon as a limit is exceeded, or if the table is damaged
  */
 export async function readSheet(
@@ -114,7 +114,7 @@ function addRow(table: Table, size: Size, width: number): void {
   );
 }
 
-/** Returns the cell to keep. Rows share equal texts, which saves most of the memory. */
+/** Counts a cell in its column's values, and returns it interned. Sharing equal strings saves most of the memory. */
 function countValue(values: Map<string, SheetValue> | undefined, cell: Cell): Cell {
   const text = textOf(cell);
   if (text === '') return cell;
@@ -134,7 +134,7 @@ function toColumns(titles: readonly string[], allValues: readonly SheetColumn['v
   });
 }
 
-/** No number, date, or price is longer. */
+/** A longer text cannot be a number, a date, or a price. */
 const maxMeasuredLength = 200;
 
 /** Learns from some columns how a table writes `1,250` and `1/4/2026`. */

@@ -1,4 +1,4 @@
-/** Turns the rows of confirmed sheets into stated plans. */
+/** Groups the rows of confirmed sheets by plan, and yields what they state about each plan as a `StatedPlan`. */
 
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { nameTable, textOf, type UnreadableCell } from '../../sheets/row.ts';
@@ -29,7 +29,7 @@ export function* stateRows(sheets: readonly CorrectedSheet[], org: string): Gene
 function* listNotes({ sheet, defaults }: CorrectedSheet): Generator<string> {
   yield* sheet.notes;
   if (sheet.rows.length === 0) yield `${nameTable(sheet.table)} has a header, but no plans.`;
-  // A saved year would otherwise put next year's sheet onto this year's plans without a word.
+  // Reports the defaults, because a saved default year would silently apply next year's sheet to this year's plans.
   const given = [...defaults].filter(([, text]) => text !== '').map(([name, text]) => `${name} ${text}`);
   if (given.length > 0) yield `${nameTable(sheet.table)} is read with these defaults: ${given.join(', ')}.`;
 }
@@ -48,7 +48,7 @@ function statePlan(first: CatalogRow, others: readonly CatalogRow[], org: string
   };
 }
 
-/** Names every row of one plan, unless all of them say the same. */
+/** Reports all rows that have the same key as conflicting, unless their values are equal. */
 function findContradictions(first: CatalogRow, others: readonly CatalogRow[]): UnreadableCell[] {
   const content = toContent(first);
   const differing = new Set(others.filter((other) => toContent(other) !== content));

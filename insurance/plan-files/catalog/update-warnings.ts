@@ -7,7 +7,9 @@ import type { RowWarning } from '../stated-plan.ts';
 import { listExamples, listNames, quote } from './proposals/phrasing.ts';
 import type { CatalogReview } from './review-types.ts';
 
-/** Any of the values without a column may be the renamed one, so more than a few are named. */
+/**
+ * How many stored values without a column a warning lists. The limit is high, since any may be the renamed column's.
+ */
 const maxNamedValues = 50;
 
 /** Ignores case, spaces, and punctuation. */
@@ -23,7 +25,7 @@ export class UpdateWarnings {
   };
   readonly #series = new Map<string, Series>();
   readonly #listedIds = new Set<string>();
-  /** The IDs of the new plans, by their loose form. */
+  /** The IDs of the new plans, keyed by `toLooseId`. */
   readonly #newIds = new Map<string, string>();
 
   /** @param stored undefined if the import may not change stored plans */

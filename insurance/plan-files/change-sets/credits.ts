@@ -17,7 +17,7 @@ import { readMarkets } from '../read-markets.ts';
 import { toPlanPath } from '../revisions.ts';
 import { listUndeclared, type UndoResult } from './undo.ts';
 
-/** Each takes several requests, and stays in memory. */
+/** Each compared plan takes several requests, and stays in memory. */
 export const maxComparedPlans = 300;
 
 export const tooManyPlans: CreditEffect = {
@@ -48,8 +48,10 @@ export async function readCreditEffect(send: Send, changes: readonly PlanChange[
 }
 
 /**
- * @param writes newest first
- * @param checked their dry run
+ * Returns how undoing some writes would affect tax credits.
+ *
+ * @param writes the writes to undo, newest first
+ * @param checked the result of the undo's dry run
  */
 export async function readUndoEffect(
   send: Send,
@@ -57,7 +59,7 @@ export async function readUndoEffect(
   checked: UndoResult,
 ): Promise<CreditEffect> {
   const kept = new Set(checked.conflicts.flatMap(({ objectIds }) => objectIds));
-  // Only the variant on the exchange can be a benchmark.
+  // Only the on-exchange variant, 01, can be the benchmark plan on which tax credits are based.
   const mayCount = ({ objectId }: Written) =>
     !kept.has(objectId) && (findVariantInId(objectId) ?? '01') === '01';
   const edits = listEdits(writes).filter(mayCount);

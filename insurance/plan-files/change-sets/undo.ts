@@ -1,4 +1,4 @@
-/** The undo of health plans: variants stay together, and their markets' declarations follow. */
+/** Undoes writes of health plans. A plan's variants are undone together, and its market's declaration is updated. */
 
 import type { Send, Written } from '../../../src/client/change-sets/history.ts';
 import { Reversal, type UndoOptions, type UndoRules } from '../../../src/client/change-sets/reversal.ts';
@@ -29,8 +29,9 @@ export class Undo extends Reversal {
 const undeclaredMark = 'undeclared-market';
 
 /**
- * Without the plans that made it complete, a market must not pass for whole, so they count as missing. The undo carries
- * the mark on, or a redo would make them optional.
+ * The options for undoing writes to a market that was not declared complete before them. Its list of benchmark plans
+ * stays, so that removed plans count as missing, and the rest does not pass for a complete market. The undo's own
+ * writes carry the mark, too, or a redo would make those plans optional.
  */
 const whileUndeclared = { updatesBenchmark: false, marks: [undeclaredMark] };
 
@@ -42,8 +43,8 @@ function findMarket({ objectId, _org: org }: Written): MarketName | undefined {
 }
 
 /**
- * Returns the `objectId`s whose market was not declared complete before these writes. The first write to a market
- * decides, because an import that resumes finds the declaration that it has withdrawn itself.
+ * Returns the `objectId`s whose market was not declared complete before these writes. Only the first write to each
+ * market counts, because a resumed import finds no declaration after its first run has cleared it.
  */
 export function listUndeclared(writes: readonly Written[]): Set<string> {
   const isMarked = (write: Written | undefined) => write?.marks?.includes(undeclaredMark);
@@ -52,11 +53,11 @@ export function listUndeclared(writes: readonly Written[]): Set<string> {
   return new Set(undeclared.flat().map(({ objectId }) => objectId));
 }
 
-/** A conflict begins with the pointer to its value. */
+/** Replaces the JSON Pointer at the start of a conflict's detail with a readable name. */
 const describe: UndoRules['describe'] = ({ objectId, detail }) =>
   `${toShownId(objectId)}: ${detail.replace(/^\/.*?(?= was )/, (path) => describePlace(path, new Map()))}`;
 
-/** The date and the landscape check that an import of CMS files declared no longer describe the plans. */
+/** Clears the date and landscape check that a CMS import declared for a market. After the undo, they are outdated. */
 async function clearSources(send: Send, write: Written, cleared: Set<string>): Promise<void> {
   const market = findMarket(write);
   if (market === undefined || !isCmsImport(write)) return;

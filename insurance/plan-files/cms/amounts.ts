@@ -11,15 +11,21 @@ const toDeductible: ToColumn = (insurance, tier, whom) => `${insurance}Ded${tier
 const toMaximum: ToColumn = (insurance, tier, whom) => `${insurance}${tier}${whom}MOOP`;
 
 const forIndividual = ['Individual'];
-/** `Family` was the column's name until 2015. State-based exchanges still use it, for `$9100 per person | $18200 per group`. */
+/**
+ * `Family` was the column's name until 2015. State-based exchanges still use it, for
+ * `$9100 per person | $18200 per group`.
+ */
 const forFamily = ['FamilyPerGroup', 'Family'];
 const toGroupPart = (text: string): string => text.replace(/^.*\|\s*/, '');
 const toPersonPart = (text: string): string => text.replace(/\s*\|.*$/, '');
 
-/** In the files of state-based exchanges, each of these headers is above the other's cells. */
+/** The files of state-based exchanges have these two headers swapped. */
 const [drugFamily, drugSecondTier] = ['DEHBInnTier1FamilyMOOP', 'DEHBInnTier2IndividualMOOP'];
 
-/** Returns the column that has a header's amount. Only a family's has two parts, so a correct file is read as it is. */
+/**
+ * Returns the column that really has a header's amount. The swap is detected by the `|` that only family amounts
+ * contain, so a correct file is read unchanged.
+ */
 function locate(row: Row, column: string): string {
   if (column !== drugFamily && column !== drugSecondTier) return column;
   const isSwapped = row.text(drugSecondTier).includes('|') && !row.text(drugFamily).includes('|');
@@ -117,7 +123,10 @@ class AmountColumns {
     return order.find(([first]) => this.#find(toColumn, first, whom) !== undefined) ?? together;
   }
 
-  /** With separate maximums, the most that a member pays is their sum. There is none if one of the two is unlimited. */
+  /**
+   * Sums the amounts of `insurances`, because with separate medical and drug maximums, a member can pay both. The sum
+   * is undefined if either one is unlimited.
+   */
   #read(toColumn: ToColumn, insurances: readonly string[]): Threshold {
     const find = (whom: readonly string[]) =>
       insurances.flatMap((each) => this.#find(toColumn, each, whom) ?? []);

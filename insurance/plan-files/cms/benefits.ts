@@ -23,7 +23,7 @@ const otherTiers = [
   ['out-of-network', toPriceColumns('OutofNet')],
 ] as const;
 
-/** All columns that decide what a benefit is. */
+/** All columns that a benefit is read from. Together, their cells form the cache key. */
 const benefitColumns = [
   'BenefitName',
   'IsCovered',
@@ -38,7 +38,7 @@ const benefitColumns = [
 /** Missing prices are a fault, except in the files of state-based exchanges, whose column names have spaces. */
 export function checkPriceColumns({ table, header, columns }: CmsFile): Finding[] {
   const missing = [firstTier.copay, firstTier.coinsurance].filter((name) => !columns.has(name));
-  // A short extract may need only one of them. A file with other tiers always has both.
+  // A short extract may have only one of the two price columns. A file with other network tiers always has both.
   const hasTiers = otherTiers.some(([, tier]) => columns.has(tier.copay) || columns.has(tier.coinsurance));
   if (missing.length < (hasTiers ? 1 : 2)) return [];
   if (missing.length === 2 && /[ _]/.test(header.texts[columns.get('BenefitName')]?.trim() ?? '')) {

@@ -10,7 +10,7 @@ const spellings = [
   ['dedoutcomb', 'dedcomb'],
 ] as const;
 
-/** Other names of a column. They count only if the file lacks the usual one. */
+/** Alternative names of columns, used only if the file lacks the usual name. */
 const otherNames: Readonly<Record<string, readonly string[]>> = {
   County: ['FIPS County Code', 'County FIPS'],
   DentalOnlyPlan: ['Dental Plan Only', 'Dental Only'],

@@ -8,8 +8,8 @@ interface EhbShare {
 }
 
 /**
- * For state-based exchanges, whose column has its own name, CMS cuts off the decimals: `99%` is anything from 99.00% to
- * 99.99%. The middle is at most half a point from the truth.
+ * Reads the share of a medical plan. For state-based exchanges, which name the column differently, CMS truncates the
+ * decimals: `99%` is anything from 99.00% to 99.99%. So 99.5% is used, which is off by at most half a point.
  */
 export function readMedicalShare(row: Row): EhbShare {
   const share = row.read('EHBPercentTotalPremium', readShare);

@@ -64,7 +64,7 @@ export class ImportDates {
       .at(-1);
   }
 
-  /** Names the first unreadable date of each file. No price depends on it, so the import succeeds. */
+  /** Reports the first unreadable date of each file. No price depends on that date, so the import still succeeds. */
   describeUnreadable(): string[] {
     return readDates(this.#files).flatMap((dates) => {
       const first = dates.find(({ day }) => day === undefined);
@@ -84,8 +84,8 @@ function findOrder(texts: readonly string[]): Notation['order'] {
 }
 
 /**
- * In some files, no date reveals whether the day or the month comes first. CMS puts the month first, but if another file
- * was saved with the day first, such a file is ambiguous.
+ * In some files, no date reveals whether the day or the month comes first. CMS puts the month first, but if another
+ * file was saved with the day first, such a file is ambiguous.
  */
 function readDates(files: readonly ReadonlyMap<string, Dated>[]): ReadDate[][] {
   const surveyed = files.map((found) => {

@@ -23,8 +23,8 @@ function readMarket(text: string): Seller['market'] | undefined {
 }
 
 /**
- * Service areas or networks by their ids. An insurer may use one id for different things in the individual and the small
- * group market, and for medical and dental plans.
+ * Service areas or networks by their ids. An insurer may use one id for different things in the individual and the
+ * small group market, and for medical and dental plans.
  */
 export class IssuerIndex<Value> {
   /** The states that the file has rows for. */

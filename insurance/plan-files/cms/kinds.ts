@@ -4,8 +4,8 @@ import type { Table } from '../../sheets/table.ts';
 import { CmsColumns, listNames, normalize } from './columns.ts';
 
 /**
- * The CMS Public Use Files, and the tables that go with them. A table gets the first kind whose `marks` columns it has. The
- * columns in `needs` are required. A kind that `isSkipped` has nothing that Planbase stores.
+ * The CMS Public Use Files, and the tables that go with them. A table gets the first kind whose `marks` columns it has.
+ * The columns in `needs` are required. A kind that `isSkipped` has nothing that Planbase stores.
  */
 const kinds = [
   {
@@ -63,7 +63,7 @@ export interface CmsFile {
   readonly kind: CmsKind;
   readonly header: Header;
   readonly columns: CmsColumns;
-  /** Sees each row that is read, so that a second reader needs no second pass. */
+  /** Called for each row that is read, so that a second consumer needs no second pass. */
   readonly onRow?: (row: Row, source: TableRow) => void;
 }
 

@@ -26,15 +26,15 @@ export interface CmsPlan {
   readonly id: string;
   readonly planYear: number | undefined;
   readonly state: string | undefined;
-  /** Undefined without a year, type, first day or deductible. */
+  /** Undefined if the row lacks a year, plan type, effective date, or deductible. */
   readonly draft: Omit<PlanDraft, 'benefits'> | undefined;
-  /** Undefined without a year or state. */
+  /** The keys for looking up the plan's premiums. Undefined if the row lacks a year or state. */
   readonly rated: RatedPlan | undefined;
   readonly benchmark: ListedPlan['benchmark'];
   readonly caps: Caps;
 }
 
-/** Further network tiers, with the part of their column names. */
+/** The other network tiers, each with the abbreviation that CMS uses in column names. */
 const otherTiers = [
   ['in-network-2', 'InnTier2'],
   ['out-of-network', 'OutOfNet'],
@@ -181,8 +181,8 @@ function readAttributes(row: Row, id: string): Record<string, string> {
 }
 
 /**
- * An insurer files its own value if CMS's calculator does not fit the plan. No quote depends on it, so an unreadable one
- * does not fail the import: it is stored as filed, and the actuarial value check reports it.
+ * An insurer files its own value if CMS's calculator does not fit the plan. No quote depends on it, so an unreadable
+ * one does not fail the import: it is stored as filed, and the actuarial value check reports it.
  */
 function readActuarialValue(row: Row): string | undefined {
   const text = ['IssuerActuarialValue', 'AVCalculatorOutputNumber']

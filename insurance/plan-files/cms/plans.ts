@@ -28,12 +28,12 @@ interface OpenPlan extends CmsPlan {
   readonly cells: UnreadableCell[];
 }
 
-/** By id. One file may have a plan in several years. */
+/** The plans being read, by ID. One file may have the same ID in several years. */
 type OpenPlans = Map<string, readonly OpenPlan[]>;
 
 /**
- * Reads each file once. The rows of a plan may be anywhere, so all plans are in memory before the first is yielded. Each is
- * released from then on, to make room for what the caller keeps of it.
+ * Reads each file once. The rows of a plan may be anywhere, so all plans are in memory before the first is yielded.
+ * Each plan is released once it is yielded, to make room for what the caller keeps.
  */
 export async function* readPlans(
   file: CmsFile,
@@ -73,7 +73,7 @@ async function* readAttributes(
     const id = row.require('PlanId', readName);
     isComplete &&= id !== undefined;
     if (id === undefined) return;
-    // A copy, because a text that was cut out of a row keeps the whole row in memory: 50 MB for a year's plans.
+    // Copies the plan, because a substring keeps its whole source row in memory: 50 MB for a year's plans.
     const plan: CmsPlan = JSON.parse(JSON.stringify(readPlan(row, id)));
     const years = getOrAdd(plans, plan.id, () => []);
     if (years.some(({ planYear }) => planYear === plan.planYear))
@@ -158,7 +158,7 @@ function* listPlans(
   for (const [state, ofState] of groupBy(plans, (plan) => plan.state)) {
     for (const planYear of new Set(ofState.map((plan) => plan.planYear))) {
       if (state === undefined || planYear === undefined) continue;
-      // A plan whose year is unreadable may belong to any.
+      // A plan whose year is unreadable is listed for every year.
       const ofYear = ofState.filter((plan) => (plan.planYear ?? planYear) === planYear);
       const listed = ofYear.map(
         ({ id, benchmark, rated }): ListedPlan => ({

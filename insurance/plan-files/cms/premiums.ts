@@ -36,9 +36,9 @@ export class CmsPremiums {
   readonly #serviceAreas: IssuerIndex<ServiceArea>;
   readonly #rates: PlanRates;
   readonly #unusedRates: Set<string>;
-  /** By `toRateKey`: how many plans are still to come. */
+  /** How many plan variants still need each plan's rates, keyed by `toRateKey`. */
   readonly #expected = new Map<string, number>();
-  /** The variants of a plan follow each other, and share their premiums. */
+  /** Caches the last result, because the variants of a plan are adjacent and share their premiums. */
   #last: { readonly key: string; readonly premiums: Premium[] } | undefined;
 
   private constructor(
@@ -94,7 +94,7 @@ export class CmsPremiums {
     return this.#last.premiums;
   }
 
-  /** Names the plans that `release` will be called for. */
+  /** Registers the plans that `release` will be called for. */
   expect(plans: readonly RatedPlan[]): void {
     for (const { standardId, planYear } of plans) {
       const key = toRateKey(standardId, planYear);

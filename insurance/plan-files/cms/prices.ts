@@ -70,7 +70,7 @@ export function toPrices(group: RateGroup, isChildOnly: boolean): Priced {
   return { prices: isSold ? found : undefined, missing };
 }
 
-/** Returns the age bands between the placeholders at both ends. */
+/** Returns the age bands that the plan is sold to, by trimming the "not sold" placeholders from both ends. */
 function findSoldAges(rateAt: RateAt, isForChildren: boolean): readonly number[] {
   const rates = ageBands.map(rateAt);
   if (!rates.some(isStated)) return rates.includes(notSold) ? [] : ageBands;
@@ -82,7 +82,7 @@ function findSoldAges(rateAt: RateAt, isForChildren: boolean): readonly number[]
   return ageBands.slice(from, end < 0 ? undefined : end);
 }
 
-/** The first band ends at 14. */
+/** Returns the oldest age in a band. Band 0 covers ages 0 to 14. */
 const toLastAge = (band: number | undefined): number | undefined => (band === 0 ? 14 : band);
 
 /** Leaves out the ages without a rate, and those at which it does not change. */

@@ -9,10 +9,15 @@ import type { CmsFile } from './kinds.ts';
 import { type Reader, type States, visitRows } from './rows.ts';
 import { getOrAdd, readName } from './values.ts';
 
-/** Markers in place of a rate: no row or a blank cell; a placeholder such as 9999; an unreadable cell, already reported. */
+/**
+ * Markers in place of a rate: no row or a blank cell; a placeholder such as 9999; an unreadable cell, already reported.
+ */
 export const [absent, notSold, unknown] = [0, -1, -2];
 
-/** Rates by position. The files of a year have 2.2 million, and maps would take ten times the memory. */
+/**
+ * Rates in a typed array, indexed by age band or family tier. A year's files have 2.2 million rates, and maps would
+ * take ten times the memory.
+ */
 export class RateList {
   readonly rates: Float64Array;
   readonly #rows: Int32Array;
@@ -72,7 +77,7 @@ export interface RateGroup {
   hasUnreadableAge?: true;
 }
 
-/** By `toRateKey`. */
+/** The rate groups of each plan, keyed by `toRateKey`. */
 export type PlanRates = Map<string, readonly RateGroup[]>;
 
 export const toRateKey = (standardId: string, planYear: number): string => `${standardId} in ${planYear}`;
@@ -120,8 +125,8 @@ export async function* readRates(file: CmsFile, states: States): Reader<PlanRate
 const maxWideBands = 12;
 
 /**
- * Whether the file lists only a few ages, from the youngest to the oldest, which then start wide age bands. A truncated or
- * incomplete list looks different, and its missing ages stay unknown.
+ * Whether the file lists only a few ages, from the youngest to the oldest, which then start wide age bands. A truncated
+ * or incomplete list looks different, and its missing ages stay unknown.
  */
 function hasWideBands({ byAge, hasUnreadableAge }: RateGroup): boolean {
   if (byAge === undefined || hasUnreadableAge) return false;
@@ -186,7 +191,7 @@ function addRates(group: RateGroup, row: Row, number: number, parseAges: typeof 
 
 interface Ages {
   readonly from: number;
-  /** In `ageBands`. */
+  /** The indexes in `ageBands` that these ages cover. */
   readonly positions: readonly number[];
 }
 

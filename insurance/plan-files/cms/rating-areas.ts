@@ -1,4 +1,7 @@
-/** Finds the rating areas of counties in the landscape file, or in tables by county, by ZIP code, or by its first digits. */
+/**
+ * Finds the rating areas of counties in the landscape file, or in tables by county, by ZIP code, or by its first
+ * digits.
+ */
 import { counties } from '../../places/counties.ts';
 import { readRatingArea } from '../../sheets/cells.ts';
 import type { Row, UnreadableCell } from '../../sheets/row.ts';
@@ -15,7 +18,7 @@ import {
 
 /** Rating areas by the first digits of ZIP codes. The empty prefix is the whole county. */
 export type AreasByPrefix = ReadonlyMap<string, number>;
-/** By state and county. A county that the tables list without a usable rating area has no prefixes. */
+/** Rating areas by state and county. A county that is listed without a usable rating area has an empty map. */
 export type RatingAreas = ReadonlyMap<string, ReadonlyMap<string, AreasByPrefix>>;
 
 /** Alaska rates by ZIP code, but the landscape file gives only the prevailing area of each county. */

@@ -4,7 +4,9 @@ import { careCosts } from '../../rules/document/make.ts';
 import type { CmsFiles } from './choose-files.ts';
 import { attributeNames, documentNames } from './plan.ts';
 
-/** What the files always state about a plan, if only that it is absent. They say nothing about other properties. */
+/**
+ * The properties that CMS files always replace, even by leaving them blank. They say nothing about other properties.
+ */
 const stated: readonly (keyof Plan)[] = [
   '_org',
   'objectId',
@@ -57,7 +59,7 @@ const statedInBenefits = new Set([
 
 /** Returns the part of a stored plan that these files replace, apart from its rates. */
 export function findReplaced(stored: Plan, { benefits, networks }: CmsFiles): Plan {
-  // It has the required properties, except for those below.
+  // The cast is safe, because the required properties that `stated` lacks are added below.
   const plan = pick(stored, stated) as Plan;
   return {
     ...plan,
@@ -69,12 +71,12 @@ export function findReplaced(stored: Plan, { benefits, networks }: CmsFiles): Pl
   };
 }
 
-/** Copies an object only if it has other properties, because a year's files have 1.5 million benefits. */
+/** Keeps only the properties in `names`. Avoids needless copies, because a year's files have 1.5 million benefits. */
 function keepStated<Part extends Readonly<Record<string, unknown>>>(
   part: Part,
   names: ReadonlySet<string>,
 ): Part {
-  // The names include all required properties.
+  // The cast is safe, because `names` includes all required properties.
   return Object.keys(part).every((name) => names.has(name)) ? part : (pick(part, [...names]) as Part);
 }
 

@@ -13,8 +13,8 @@ export type Reader<Result> = AsyncGenerator<Finding, Result, undefined>;
 export type States = ReadOptions['states'];
 
 /**
- * How many rows are sampled to detect how a file writes `1,250` and `1/4/2026`. A second pass over millions would be too
- * slow.
+ * How many rows are sampled to detect how a file writes `1,250` and `1/4/2026`. A second pass over millions would be
+ * too slow.
  */
 const maxNotationRows = 2_000;
 /** The normalized names of columns with amounts or dates. */
@@ -53,7 +53,10 @@ export async function* visitRows(
 const withoutNulls = (row: TableRow): TableRow =>
   row.cells.some(isNull) ? { ...row, cells: row.cells.map((cell) => (isNull(cell) ? '' : cell)) } : row;
 
-/** The landscape workbook has 9 million cells, and most imports need those of one state. */
+/**
+ * Stops parsing a row once its state is known to be unwanted. The landscape workbook has 9 million cells, and most
+ * imports need only one state.
+ */
 function skipOtherStates({ table, columns }: CmsFile, states: States): Table {
   if (states === undefined) return table;
   const stateAt = columns.get('StateCode');

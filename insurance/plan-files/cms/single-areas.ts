@@ -1,4 +1,4 @@
-/** A state with one rating area, such as New Jersey, needs no table of them. */
+/** Infers the rating area in states that have only one, such as New Jersey, so that they need no table of areas. */
 import { ExplainedError } from '../../../src/lib/explained-error.ts';
 import { counties } from '../../places/counties.ts';
 import type { PremiumFiles } from './choose-files.ts';

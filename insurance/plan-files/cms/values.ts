@@ -1,11 +1,11 @@
-/** Values that several CMS files have. */
+/** Parsers for the values that several CMS files have. */
 
 import { states, toState } from '../../../src/plan/states.ts';
 import { stateOfCounty, toCounties } from '../../places/counties.ts';
 import { readCounty, saysNothing } from '../../sheets/cells.ts';
 import type { Row } from '../../sheets/row.ts';
 
-/** Reads one line of text. A placeholder such as `N/A` is none. */
+/** Reads one line of text. Returns undefined for a placeholder such as `N/A`. */
 export function readName(text: string): string | undefined {
   const line = text.replaceAll(/[\t\r\n]+/g, ' ');
   return saysNothing(line) || /\p{Cc}/u.test(line) ? undefined : line;

@@ -12,8 +12,9 @@ interface Part {
 }
 
 /**
- * Reads the Census Bureau's file that relates ZIP Code Tabulation Areas to counties. A ZIP code that crosses a state line
- * has all of its counties in each of its states, so that a quote asks for the county even if only one state has plans.
+ * Reads the Census Bureau's file that relates ZIP Code Tabulation Areas to counties. A ZIP code that crosses a state
+ * line has all of its counties in each of its states, so that a quote asks for the county even if only one state has
+ * plans.
  */
 export async function* readZipCounties(file: CmsFile, states: States): AsyncGenerator<Item> {
   const byZipCode = new Map<string, Part[]>();

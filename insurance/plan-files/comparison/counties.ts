@@ -1,4 +1,7 @@
-/** Compares what each county of a market has: its benchmarks, by the rule that quotes use, and its landscape check. */
+/**
+ * Compares each county's benchmarks (the silver premiums that set tax credits) between two versions of a market, using
+ * the same rule as quotes.
+ */
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { countsTowardBenchmark, findKind } from '../../../src/plan/kind.ts';
 import type { Plan } from '../../../src/plan/types.ts';
@@ -14,7 +17,7 @@ import { getOrAdd } from '../cms/values.ts';
 import type { Move } from './moves.ts';
 import { family } from './terms.ts';
 
-/** Every age, because one unreadable rate takes the credit from that age alone. */
+/** The sample households include every age, because one unreadable rate removes the tax credit for that age alone. */
 const households = [...ageBands.map((age) => [{ age }]), family];
 
 /** Stands for the ZIP codes that no plan names. */
@@ -35,10 +38,10 @@ export interface Version {
 }
 
 export interface Benchmarks {
-  /** The number of counties in which somebody has a benchmark. */
+  /** The number of counties in which at least one sample household has a benchmark. */
   before: number;
   after: number;
-  /** The counties in which somebody had a benchmark among real plans, and no longer has one. */
+  /** The counties in which a household had a real (not fictional) benchmark plan, and no longer has one. */
   readonly lost: string[];
   readonly moves: Move[];
 }

@@ -56,7 +56,9 @@ const amounts = {
   care: ['the expected cost of care', 'a year'],
 } as const;
 
-/** Such as `premiums in 7 plan variants, by up to 50% ($400 to $200 a month)`. Undefined without moves. */
+/**
+ * Returns a text such as `premiums in 7 plan variants, by up to 50% ($400 to $200 a month)`; undefined for no changes.
+ */
 export function describeMove(amount: keyof typeof amounts, moves: readonly Move[]): string | undefined {
   const largest = findLargest(moves);
   if (largest === undefined) return undefined;
@@ -72,7 +74,7 @@ export function describeMove(amount: keyof typeof amounts, moves: readonly Move[
   return `${name} in ${where}${describeShare(largest)} (${range})`;
 }
 
-/** Such as `ehbShare in 7 plan variants, by up to 50% (1 to 0.5)`, for moves of one field. */
+/** Describes the changes of one field, as in `ehbShare in 7 plan variants, by up to 50% (1 to 0.5)`. */
 export function describeTerm(moves: readonly TermMove[]): string | undefined {
   const largest = findLargest(moves);
   if (largest === undefined) return undefined;

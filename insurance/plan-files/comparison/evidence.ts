@@ -1,4 +1,4 @@
-/** Which of a plan's new values CMS's landscape file confirms. */
+/** Finds which of a plan's new values are confirmed by CMS's landscape file, its list of plans and prices by county. */
 import { splitVariant, toShownId } from '../../../src/plan/id.ts';
 import type { DeclaredPlans } from '../../rules/rating/declaration.ts';
 import { type Household, toHousehold } from '../../rules/rating/household.ts';
@@ -13,7 +13,7 @@ import type { Landscape, LandscapePlan } from '../landscape/landscape.ts';
 type Counties = readonly string[];
 
 export interface Evidence {
-  /** Returns the households for which the file has the premiums that these rates give. */
+  /** Returns the households whose premiums in the landscape file match those calculated from `rates`. */
   listHouseholds(plan: PlanCard, counties: Counties, rates: Rates): readonly Household[];
   hasLimit(plan: PlanCard, counties: Counties, limit: Pick<LimitColumn, 'name' | 'whom'>): boolean;
   hasShare(plan: PlanCard, counties: Counties): boolean;
@@ -72,7 +72,7 @@ export function fromLandscapes(
   };
 }
 
-/** Returns no household if any premium of the row differs by more than rounding. */
+/** Returns the households whose premiums in the row match `rates`; none if any differs by more than rounding. */
 function listAgreeing({ columns, offer }: ListedRow, rates: Rates): Household[] {
   const households: Household[] = [];
   for (const [at, column] of columns.entries()) {
@@ -93,8 +93,9 @@ export const findCheck = ({ sources = [] }: DeclaredPlans, county: string) =>
 const usualHouseholds = [14, 18, 21, 27, 30, 40, 50, 60].map((age) => toHousehold([{ age }]));
 
 /**
- * For plans from a store, which keeps only each county's result. That stands for the ages and limits of CMS's own file. It
- * confirms no EHB share, because it outlasts an edit of one.
+ * Derives evidence from a stored market, which keeps only whether each county agreed with the landscape file. Agreement
+ * is taken to confirm the ages and limits that CMS's file has. It confirms no EHB share, because the stored result
+ * survives an edit of that share.
  */
 export function fromDeclaration(declared: DeclaredPlans): Evidence {
   const agrees = (plan: PlanCard, counties: Counties) =>

@@ -2,13 +2,13 @@
 import type { Plan } from '../../../src/plan/types.ts';
 import { getOrAdd } from '../cms/values.ts';
 
-/** A plan, with anything that identifies its insurer's drug lists. */
+/** A plan, with an opaque text that identifies its insurer's drug lists. */
 export type ComparedPlan = Plan & { readonly drugLists?: string | undefined };
 
 /** All numbers count plan variants. */
 export interface Tally {
   had: number;
-  /** Those that keep less than half of their values, such as 3 of 40 copays. */
+  /** The variants that keep less than half of their values in this field, such as 3 of 40 copays. */
   lost: number;
   gained: number;
   changed: number;
@@ -16,17 +16,17 @@ export interface Tally {
   readonly losers: Set<string>;
 }
 
-/** By field, such as `benefits.copay`. */
+/** The tally of each field, keyed by a path such as `benefits.copay`. */
 export type Tallies = Map<string, Tally>;
 
 export const openTally = (tallies: Tallies, field: string): Tally =>
   getOrAdd(tallies, field, () => ({ had: 0, lost: 0, gained: 0, changed: 0, losers: new Set<string>() }));
 
-/** IDs, and the highest copay, which follows from the benefits. */
+/** The comparison skips IDs, and the plan's own copay, which is derived from the benefits. */
 const ignored = new Set(['_org', 'objectId', 'objectType', 'code', 'tier']);
 const derived = 'planCostShares.copay';
 
-/** Links, remarks, and other fields that change no price, rank, or filter of a quote. Any field not named here does. */
+/** Links, remarks, and other fields that affect no price, rank, or filter of a quote. All others are assumed to. */
 const unquoted = [
   /^(?:documents|linkedPlanServices|birthCost|diabetesCost|fractureCost)\b/,
   /^attributes\.(?!(?:hsaEligible|referralRequired|designType|dentalOnly|variant|hiosPlanId)$)/,
@@ -36,10 +36,10 @@ const unquoted = [
 
 export const isQuoted = (field: string): boolean => !unquoted.some((pattern) => pattern.test(field));
 
-/** Their keys are ages, counties, or family tiers, not fields. */
+/** Properties whose keys are ages, counties, or family tiers, rather than field names. */
 const tables = new Set(['prices', 'tobaccoPrices', 'familyPrices', 'zipCodes']);
 
-/** A field with those inside it. Joining and looking up each path anew would take most of a comparison's time. */
+/** A node in the tree of field paths. Joining and looking up each path anew would take most of a comparison's time. */
 interface Field {
   readonly path: string;
   readonly inner: Map<string, Field>;
@@ -57,9 +57,10 @@ function enter({ path, inner }: Field, name: string): Field {
 }
 
 /**
- * Returns the values of each field, each after the service or rating area that it belongs to.
+ * Returns a flat list `[owner, value, owner, value, …]` for each field. An owner is, for example, the service or rating
+ * area that the value belongs to.
  *
- * @param isCompared if not, only the fields matter, so one value of each is enough
+ * @param isCompared if false, only the field names matter, so one value of each is enough
  */
 function listValues({ benefits = [], premiums = [], ...plan }: ComparedPlan, isCompared = true) {
   const fields = new Map<string, unknown[]>();
@@ -101,7 +102,7 @@ function listValues({ benefits = [], premiums = [], ...plan }: ComparedPlan, isC
 }
 
 /**
- * Counts one plan variant that stays. Returns the fields that differ.
+ * Tallies a plan variant that exists in both versions. Returns the fields that differ.
  *
  * @param planId the same for all variants of a plan
  */
@@ -116,7 +117,7 @@ export function tallyFields(tallies: Tallies, planId: string, before: ComparedPl
     if (from.length === 0 && to.length > 0) return 'gained';
     return from.length === to.length && from.every((value, at) => value === to[at]) ? undefined : 'changed';
   };
-  // A plan that loses its benefits also loses its copays, which need not be said.
+  // If a whole list is lost or gained, the fields inside it, such as `benefits.copay`, are not reported separately.
   const replaced = ['benefits', 'premiums'].filter((list) => (findOutcome(list) ?? 'changed') !== 'changed');
   const differing: string[] = [];
   for (const field of new Set([...old.keys(), ...now.keys()])) {

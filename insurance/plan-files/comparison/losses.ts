@@ -1,6 +1,6 @@
 /**
- * The one rule for whether a market gets worse: something that its quotes use collapses, or amounts move far and no
- * landscape file confirms them. A correction of a few plans does neither, unless it is extreme.
+ * Decides whether a new version of a market is worse: much of the data that quotes use disappears, or amounts change
+ * sharply and no CMS landscape file confirms them. A correction of a few plans does not count, unless it is extreme.
  */
 import { count } from '../../../src/lib/count.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
@@ -13,10 +13,10 @@ import { essentials, type Measures } from './market-change.ts';
 import { findLargest, isExtreme, isFar } from './moves.ts';
 import type { PlanMove } from './plan-moves.ts';
 
-/** So many plans, with all their variants, are a correction, unless they are most of the market. */
+/** A change of up to this many plans, with all their variants, is a correction, unless they are most of the market. */
 const fewPlans = 5;
 
-/** These list the rates that are missing, so their loss is a gain. */
+/** Fields that list missing rates, so losing them is an improvement. */
 const gaps = /^premiums\.unknown/;
 
 /** Returns how a market gets worse, each as a clause. */
@@ -40,7 +40,7 @@ type IsMany = (plans: number) => boolean;
 function listCollapses({ insurers }: Measures, isMany: IsMany): string[] {
   const listCollapsed = (tallies: Tallies) =>
     [...tallies].filter(([field, { had, lost, losers }]) => {
-      // A plan without rates or benefits is no correction, however many others keep theirs.
+      // Lost rates or benefits count even if most plans keep theirs, because such a loss is not a correction.
       const isMost = lost > had / 2 || field === 'premiums' || field === 'benefits';
       return isMost && isMany(losers.size) && isQuoted(field) && !gaps.test(field);
     });
@@ -71,7 +71,8 @@ const countPlans = (moves: readonly PlanMove[]): number => new Set(moves.map(({ 
 
 function listFarMoves({ moves, benchmarks, isConfirmed }: Measures, isMany: IsMany): string[] {
   const { premiums, care, departures, terms } = moves.unconfirmed;
-  // In a small market, too, a few plans may correct a copay or a service area.
+  // Unlike `isMany`, this ignores the market's size: even in a small one, a few plans may correct a copay or a service
+  // area.
   const isOverFew: IsMany = (plans) => plans > fewPlans;
   function explain<Each extends PlanMove>(
     all: readonly Each[],
@@ -82,7 +83,7 @@ function listFarMoves({ moves, benchmarks, isConfirmed }: Measures, isMany: IsMa
     const largest = findLargest(held);
     return largest === undefined ? [] : [`move ${describe(held)}, most in ${toShownId(largest.planId)}`];
   }
-  // One plan can move everybody's tax credit.
+  // Benchmark changes have no minimum number of plans, because one plan can change everybody's tax credit.
   const credits = benchmarks.moves.filter((move) => isFar(move) && !move.counties.every(isConfirmed));
   const left = isOverFew(countPlans(departures)) ? departures.flatMap(({ counties }) => counties) : [];
   return [

@@ -1,6 +1,6 @@
 /**
- * Measures how a market differs from its earlier version, for a published folder and a store alike. It takes one plan at
- * a time, and keeps only counts and the rates of the plans that can decide a benchmark.
+ * Measures how a market differs from its earlier version, for a published folder and a store alike. It takes one plan
+ * at a time, and keeps only counts and the rates of the plans that can decide a benchmark.
  */
 import { canonical } from '../../../src/lib/json/canonical.ts';
 import { findHiosIssuerId, toShownId } from '../../../src/plan/id.ts';
@@ -23,21 +23,21 @@ export const essentials = {
 
 export interface Insurer {
   name: string;
-  /** Of its real plans. */
+  /** The field tallies of the insurer's plans, without fictional examples. */
   readonly tallies: Tallies;
-  /** Those of the `essentials` that any of its plans has now. */
+  /** The keys of `essentials` that at least one of the insurer's plans has in the new version. */
   readonly has: Set<string>;
 }
 
 export interface Measures {
   readonly insurers: readonly Insurer[];
-  /** Real plans before, each once with all its variants. */
+  /** The number of plans in the earlier version, without fictional examples. All variants of a plan count as one. */
   readonly planCount: number;
   readonly addedVariants: number;
   readonly hasOnlyExamples: boolean;
   readonly moves: PlanMoves;
   readonly benchmarks: Benchmarks;
-  /** The lists that are declared about the market and differ, with their lengths. */
+  /** The market's declared lists (`crosswalk`, `zipCodes`) that differ, with their lengths. */
   readonly lists: readonly { readonly name: string; readonly before: number; readonly after: number }[];
   /** The counties that agreed with the landscape file, and now differ from it. Empty if the plans are the same. */
   readonly contradicted: readonly string[];
@@ -75,12 +75,13 @@ export class MarketChange {
   add(former: ComparedPlan | undefined, next: ComparedPlan | undefined): void {
     if (former !== undefined) this.#cards.before.add(former);
     if (next !== undefined) this.#cards.after.add(next);
-    // The examples are nothing to lose, and replace nothing.
+    // Fictional example plans count as absent: removing one is no loss, and adding one replaces no real plan.
     const [before, after] = [former, next].map((plan) => (plan && isReal(plan) ? plan : undefined));
     const plan = before ?? after;
     if (plan === undefined) return;
     this.#isChanged ||= before === undefined || after === undefined;
-    // An insurer without a HIOS ID may have corrected its name, so a plan stays with its former one.
+    // An insurer without a HIOS ID is identified by its name, which may have been corrected. So the earlier name
+    // counts.
     const { tallies, has } = this.#openInsurer(plan);
     if (after !== undefined) {
       this.#hasOnlyExamples = false;
@@ -106,7 +107,7 @@ export class MarketChange {
     this.#moves.add(before, after, fields);
   }
 
-  /** Takes what is declared about each version. */
+  /** Returns the measurements, given the market's declaration before and after the change. */
   measure(before: MarketDeclaration, after: MarketDeclaration): Measures {
     const cards = this.#cards;
     const counties = new Set([

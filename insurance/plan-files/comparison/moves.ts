@@ -1,11 +1,11 @@
 /** How far an amount moves between two versions of a market. */
 
-/** An amount that differs. Money is in cents, except in a plan's terms. */
+/** A change of one amount. Money is in cents, except in a `TermMove`, which has dollars as a plan stores them. */
 export interface Move {
   readonly from: number;
-  /** Undefined if it vanishes. */
+  /** Undefined if the amount is removed. */
   readonly to: number | undefined;
-  /** Where shoppers see it. */
+  /** The counties in which shoppers see the amount. */
   readonly counties: readonly string[];
   /** Whether the new amount is one that plans commonly have for the service. */
   readonly isOrdinary?: boolean;
@@ -27,7 +27,7 @@ export const isFar = (move: Amounts): boolean => move.to === undefined || toShar
 export const isExtreme = (move: Amounts & Pick<Move, 'isOrdinary'>): boolean =>
   !move.isOrdinary && toFactor(move) >= extremeFactor;
 
-/** A fall to a tenth is as large as a rise to ten times as much. */
+/** Returns the change with the largest ratio in either direction: a fall to a tenth equals a tenfold rise. */
 export function findLargest<Each extends Move>(moves: readonly Each[]): Each | undefined {
   let [largest] = moves;
   for (const move of moves) if (largest && toFactor(move) > toFactor(largest)) largest = move;

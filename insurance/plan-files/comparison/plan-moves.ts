@@ -1,4 +1,4 @@
-/** Collects the largest moves of each plan variant that stays in a market. */
+/** Collects the largest changes of amounts ("moves") for each plan variant that is in both versions of a market. */
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { countsTowardBenchmark } from '../../../src/plan/kind.ts';
 import type { Plan } from '../../../src/plan/types.ts';
@@ -14,7 +14,10 @@ export interface PlanMove extends Move {
   readonly planId: string;
 }
 
-/** In cents a year. A fifth of the cost of care in a Silver 94 plan is one copay. */
+/**
+ * A change in the expected cost of care must exceed this many cents a year to count as large. The 20% threshold alone
+ * is too sensitive: in a Silver 94 plan, that is a single copay.
+ */
 const farCareCost = 100_00;
 
 function keepLargest<Each extends Move>(
@@ -30,14 +33,14 @@ function keepLargest<Each extends Move>(
 export class PlanMoves {
   readonly premiums: PlanMove[] = [];
   readonly care: PlanMove[] = [];
-  /** The far moves that the landscape file does not confirm. */
+  /** The changes of more than 20% that CMS's landscape file does not confirm. */
   readonly unconfirmed = {
     premiums: [] as PlanMove[],
     care: [] as PlanMove[],
-    /** These two are only of plans from CMS. An organization designs its own plans as it likes. */
+    /** `departures` and `terms` cover only plans from CMS. An organization designs its own plans as it likes. */
     departures: [] as PlanMove[],
     terms: [] as (TermMove & PlanMove)[],
-    /** The counties in which such a move can decide a benchmark. */
+    /** The counties in which an unconfirmed change can affect the benchmark for tax credits. */
     counties: new Set<string>(),
   };
   readonly #state: string;
@@ -51,7 +54,7 @@ export class PlanMoves {
     this.#evidence = evidence;
   }
 
-  /** @param fields those that differ */
+  /** @param fields the fields that differ between `before` and `after` */
   add(before: Plan, after: Plan, fields: readonly string[]): void {
     if (fields.length === 0) return;
     const [old, now] = [toPlanCard(before), toPlanCard(after)];
@@ -79,7 +82,7 @@ export class PlanMoves {
     keepLargest(this.premiums, old, all);
     keepLargest(this.unconfirmed.premiums, old, unconfirmed);
     this.#doubtBenchmarks(now, unconfirmed);
-    // A smaller service area can be a correction. A plan that is listed without any rates is none.
+    // A smaller service area can be a correction, but losing all rates cannot, so that counts as a premium change.
     const list = now.rates.length > 0 ? this.unconfirmed.departures : this.unconfirmed.premiums;
     if (isCms) keepLargest(list, old, listDepartures(old, now, this.#evidence));
   }
@@ -88,7 +91,7 @@ export class PlanMoves {
     this.#listCareMoves ??= measureCare(this.#state, this.#planYear);
     const moves = this.#listCareMoves(old, now);
     keepLargest(this.care, old, moves);
-    // A limit that is new has not moved, so the plan must also be in the file.
+    // A newly added limit is not listed as a move, so the landscape file must also confirm the plan's deductible.
     const isConfirmed = ({ counties }: Move) =>
       hasOnlyConfirmedMoves &&
       this.#evidence.hasLimit(now, counties, { name: 'deductible', whom: 'individual' });

@@ -65,8 +65,8 @@ function listMoves({ former, rates, counties }: Pair): PremiumMove[] {
 }
 
 /**
- * The landscape file has only eight ages, and no tobacco rates. A state's age curve ties the other ages to those (45 CFR
- * 147.102(e)), so a premium counts as confirmed if it moves in step with that of the most similar listed household.
+ * The landscape file has only eight ages, and no tobacco rates. A state's age curve ties the other ages to those (45
+ * CFR 147.102(e)), so a premium counts as confirmed if it moves in step with that of the most similar listed household.
  */
 function isInStep({ former, rates }: Pair, move: PremiumMove, listed: readonly Household[]): boolean {
   const distance = (other: Household, by: 'oldestAge' | 'size') => Math.abs(other[by] - move.household[by]);
@@ -79,7 +79,7 @@ function isInStep({ former, rates }: Pair, move: PremiumMove, listed: readonly H
   return from !== undefined && to !== undefined && !isFar({ from: (move.from * to) / from, to: move.to });
 }
 
-/** Returns all moves, and the far ones that nothing confirms, wherever the plan is still sold. */
+/** Returns all premium changes where the plan is still sold, and separately the unconfirmed ones of more than 20%. */
 export function measurePremiums(before: PlanCard, after: PlanCard, evidence: Evidence) {
   const [all, unconfirmed]: [Move[], Move[]] = [[], []];
   for (const pair of pairRates(before, after)) {
@@ -93,7 +93,7 @@ export function measurePremiums(before: PlanCard, after: PlanCard, evidence: Evi
   return { all, unconfirmed };
 }
 
-/** Returns a premium of each place and period that the plan leaves, unless the landscape file confirms that. */
+/** Returns one lost premium for each place and period that the plan leaves, unless the landscape file omits it, too. */
 export function listDepartures(before: PlanCard, after: PlanCard, evidence: Evidence): Move[] {
   return before.rates.flatMap((former) => {
     const stays = (county: string) =>

@@ -17,10 +17,10 @@ export interface StoredMarket {
   /** The IDs of its stored plans. */
   readonly objectIds: ReadonlySet<string>;
   readonly declared: MarketDeclaration;
-  /** What the files say about it. */
+  /** What the files say about the market. */
   readonly facts: readonly MarketFact[];
   readonly landscapes: readonly Landscape[];
-  /** Each finds what the import would do with one plan. */
+  /** One function for each plan, which returns what the import would do with it. */
   readonly deciders: readonly (() => Promise<Decision | undefined>)[];
 }
 

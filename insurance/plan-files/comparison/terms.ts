@@ -1,4 +1,6 @@
-/** Measures how the numbers that quotes read of a plan move, besides its rates, and what that does to the cost of care. */
+/**
+ * Measures changes in a plan's terms, such as deductibles and copays, and their effect on the expected cost of care.
+ */
 
 import type { QuotePerson } from '../../../src/plan/types.ts';
 import { findLimits } from '../../rules/care/care-cost.ts';
@@ -14,7 +16,7 @@ export const family: readonly QuotePerson[] = [{ age: 40 }, { age: 38 }, { age: 
 
 const households = [[{ age: 21 }], [{ age: 40 }], [{ age: 60, usesTobacco: true }], family];
 
-/** Its amounts are as the plan stores them. */
+/** A change of one term, in the units that the plan stores, such as dollars rather than cents. */
 export interface TermMove extends Move {
   /** Such as `benefits.copay`. */
   readonly field: string;
@@ -29,7 +31,7 @@ const limits = [
 /** A coinsurance above 100% is stored only as its text. */
 const isOutOfRange = ({ text = '' }: BenefitTerms): boolean => /^\d{3,}(?:\.\d+)?%/.test(text);
 
-/** Returns the moves that nothing confirms, however small. */
+/** Returns every change of a term, however small, that `evidence` does not confirm. */
 export function listTermMoves(before: PlanCard, after: PlanCard, evidence: Evidence): TermMove[] {
   const counties = listSoldCounties({ premiums: after.rates });
   const moves: TermMove[] = [];
@@ -76,17 +78,20 @@ function* pairTerms(before: BenefitTerms | undefined, after: BenefitTerms) {
   for (const [name, from] of Object.entries(before ?? {})) {
     const to = now.get(name);
     if (typeof to === 'number') yield [name, from, to] as const;
-    // A copay may give way to a coinsurance, and quotes say so where a price is unknown.
+    // A removed amount counts only if the new price is out of range. Otherwise, coinsurance may have replaced a copay,
+    // or the price is unknown, which quotes point out.
     else if (isOutOfRange(after)) yield [name, from, undefined] as const;
   }
 }
 
-/** For the services that have no ceiling of their own. */
+/** The highest ordinary copay for services without an entry in `highCopays`. */
 const highCopay = 500;
 const highCoinsurance = 0.5;
 const manyVisitsOrDays = 180;
 
-/** Fractions of a dollar or of a percent point to a misplaced decimal point. */
+/**
+ * Whether an amount is common for a service. Fractions of a dollar or of a percent suggest a misplaced decimal point.
+ */
 function isOrdinary(service: string, name: string, amount: number | undefined): boolean {
   if (amount === undefined) return false;
   if (name === 'coinsurance') return amount <= highCoinsurance && amount === Number(amount.toFixed(2));

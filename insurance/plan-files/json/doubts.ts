@@ -3,20 +3,20 @@ import type { Plan } from '../../../src/plan/types.ts';
 import { listCounties } from '../../rules/document/stated-rates.ts';
 import { explainUnknownCounty } from '../unknown-counties.ts';
 
-/** Bounds the memory for a file of any length. The federal files have about a fifth as many. */
+/** How many plan IDs are remembered, which bounds memory. The federal files have about a fifth as many plans. */
 const maxRemembered = 100_000;
 const maxWarnings = 10;
 
 /** Finds signs of damage in the valid plans of a JSON file: a plan that appears twice, and an unknown county. */
 export class JsonDoubts {
   readonly #unit: string;
-  /** Where each plan first appears. */
+  /** The line or plan number at which each `objectId` first appears. */
   readonly #numbers = new Map<string, number>();
   readonly #counties = new Set<string>();
   readonly #warnings: string[] = [];
   #omitted = 0;
 
-  /** @param unit what the numbers count */
+  /** @param unit whether warnings give a position as a line number or a plan number */
   constructor(unit: 'Line' | 'Plan') {
     this.#unit = unit;
   }
@@ -34,7 +34,7 @@ export class JsonDoubts {
     }
   }
 
-  /** A file may delete a plan and create it again. */
+  /** Forgets a plan, because a file may delete it and create it again. */
   delete(objectId: string): void {
     this.#numbers.delete(objectId);
   }

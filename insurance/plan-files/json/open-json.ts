@@ -15,7 +15,7 @@ import { readJsonBytes } from './zipped-json.ts';
 /** Returns why a value is not a valid plan; undefined if it is. */
 export type FindFault = (value: Json) => Promise<string | undefined>;
 
-/** More than the API takes, because the text may be indented. */
+/** Higher than the API's limit, because the text may be indented. */
 const maxPlanBytes = 8 * 1_048_576;
 
 export function openJson(file: NamedFile, findFault: FindFault): PlanFiles {
@@ -67,11 +67,11 @@ async function readPlan(line: FileLine, findFault: FindFault) {
   if (line.bytes === undefined) return 'It is too large.';
   const parsed = parseInPlace(line.bytes, line);
   if ('detail' in parsed) return parsed.detail;
-  // It comes from `JSON.parse`.
+  // The cast is safe, because the value comes from `JSON.parse`.
   const value = parsed.value as Json;
   const { plan = value, revision = 0 } = isObject(value) && 'plan' in value ? value : { plan: value };
   if (typeof revision !== 'number' || !Number.isSafeInteger(revision) || revision < 0)
     return 'Its revision is not a whole number.';
-  // Without a fault, it is a plan.
+  // The cast is safe, because `findFault` has validated the plan.
   return (await findFault(plan)) ?? { plan: plan as unknown as Plan, revision: revision || undefined };
 }

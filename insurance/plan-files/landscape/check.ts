@@ -1,4 +1,4 @@
-/** Checks markets against the landscape files of an import, and says what it finds. */
+/** Checks markets against CMS's landscape files, which list plans and prices by county, and reports the results. */
 import { count } from '../../../src/lib/count.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
 import { findHiosIssuerId } from '../../../src/plan/id.ts';
@@ -9,7 +9,9 @@ import { type DifferingPlan, listsMarket, MarketComparison } from './compare-mar
 import type { Landscape } from './landscape.ts';
 import type { QuotedPlans } from './quoted-plans.ts';
 
-/** The plans of one insurer that differ from the landscape file. The import fails, but only after it has stored them. */
+/**
+ * The plans of one insurer that differ from the landscape file. The import fails, but only after it has stored them.
+ */
 export interface Difference {
   readonly kind: 'difference';
   readonly text: string;

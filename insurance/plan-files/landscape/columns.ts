@@ -33,7 +33,7 @@ const childAge = 10;
 
 const variants: Readonly<Record<string, Variant>> = { 73: '04', 87: '05', 94: '06' };
 
-/** Returns the columns with premiums, EHB shares, deductibles and maximums. Of two with one name, the last counts. */
+/** Returns the columns with premiums, EHB shares, deductibles and maximums. If a name repeats, the last column wins. */
 export function findValueColumns(titles: readonly string[]): ValueColumn[] {
   const names = titles.map(squash);
   return titles.flatMap((title, at): ValueColumn | [] => {

@@ -12,7 +12,7 @@ import type { QuotedPlan, QuotedPlans } from './quoted-plans.ts';
 export type ValueKind = 'listing' | 'premium' | 'share' | 'limit';
 
 export interface DifferingPlan {
-  /** Without a variant. */
+  /** The plan's ID without its variant suffix. */
   readonly id: string;
   readonly name: string | undefined;
   readonly issuer: string | undefined;
@@ -48,14 +48,14 @@ export class MarketComparison {
     this.#priced.clear();
   }
 
-  /** Returns the counties that have a result, in order. All others are unchecked. */
+  /** Returns the sorted counties with the given result. A county that has neither result is unchecked. */
   listCounties(result: Exclude<PlanSource['landscape'], 'unchecked'>): string[] {
     if (result === 'differs') return [...this.#differingCounties].sort();
     const isClear = (county: string) => !this.#differingCounties.has(county) && !this.#doubted.has(county);
     return [...this.#confirmed].filter(isClear).sort();
   }
 
-  /** @param listed gets the IDs of the plans of each county */
+  /** @param listed collects the IDs of the plans that the file lists in each county */
   #compareRows(landscape: Landscape, listed: Map<string, Set<string>>): void {
     for (const [county, { offers, rows, isIncomplete }] of landscape.states.get(this.market.state) ?? []) {
       if (isIncomplete) this.#doubted.add(county);
@@ -145,7 +145,7 @@ const isOfMarket = (
   { others }: QuotedPlans,
 ): boolean => !isDental && !others.has(id) && (planYear ?? market.planYear) === market.planYear;
 
-/** Whether a file has any plan of a market. The files of dental and small-group plans have the same columns, but none. */
+/** Whether a file has any plan of a market. Dental and small-group files have the same columns, but no such plans. */
 export function listsMarket({ states }: Landscape, market: MarketName, quoted: QuotedPlans): boolean {
   const isKnown = (offer: LandscapePlan) => isOfMarket(offer, market, quoted) && quoted.plans.has(offer.id);
   return [...(states.get(market.state)?.values() ?? [])].some(({ offers }) => offers.some(isKnown));
@@ -158,8 +158,9 @@ function sharesRates({ variants }: QuotedPlan): boolean {
 }
 
 /**
- * Whether the file must list a plan in a county. A plan that serves only some of its ZIP codes may be omitted, unless the
- * file omits it everywhere. ZIP prefixes do not count here: they divide a county into rating areas, not service areas.
+ * Whether the file must list a plan in a county. A plan that serves only some of its ZIP codes may be omitted, unless
+ * the file omits it everywhere. ZIP prefixes do not count here: they divide a county into rating areas, not service
+ * areas.
  */
 function isExpected({ rates }: PlanCard, county: string, isListedElsewhere: boolean): boolean {
   return listRatesIn(rates, county).some(

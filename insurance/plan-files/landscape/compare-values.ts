@@ -37,7 +37,7 @@ export function compareValues(
     .map(([, card]) => card);
   const compare = (card: PlanCard) => comparePremiums(columns, offer, card, county, isUnrounded);
   let premium: Tally = standard === undefined ? { agreeing: 0, differing: 0 } : compare(standard);
-  // A household with a low income is quoted the rates that its variant has stored.
+  // Checks the other variants, too, because a low-income household is quoted the rates stored in its own variant.
   for (const card of others) {
     if (premium.differing > 0 || card.rates === standard?.rates) continue;
     const own = compare(card);
@@ -91,8 +91,8 @@ function comparePremiums(
 }
 
 /**
- * The file has no ZIP codes, so a row applies to the part of the county in its rating area. Returns undefined if the plan
- * is sold only in other parts.
+ * The file has no ZIP codes, so a row applies to the part of the county in its rating area. Returns undefined if the
+ * plan is sold only in other parts.
  */
 function findPlace(
   rates: PlanCard['rates'],
@@ -118,7 +118,10 @@ const shareTolerance = wholeShare / 2_000;
 const writeShare = (share: number | undefined): string =>
   share?.toLocaleString('en-US', { style: 'percent', maximumFractionDigits: 2 }) ?? 'none';
 
-/** The variants of a plan have one EHB share. That of a catastrophic plan is unused, because it gets no tax credit. */
+/**
+ * Compares each variant's share of essential health benefits (EHB) with the row's single value. Catastrophic plans are
+ * skipped: they get no tax credit, so their share is unused.
+ */
 export function compareShares(
   columns: readonly ValueColumn[],
   { values }: LandscapePlan,

@@ -1,4 +1,4 @@
-/** What a landscape file says. It has a row for each plan and county, and equal rows are kept once. */
+/** Parses CMS's landscape file, which has a row of prices for each plan and county. Equal rows are kept once. */
 import { splitVariant } from '../../../src/plan/id.ts';
 import { toMetal } from '../../../src/plan/kind.ts';
 import { toCents } from '../../rules/money.ts';
@@ -16,23 +16,23 @@ import { findValueColumns, type ValueColumn } from './columns.ts';
  */
 export const [unstated, included, elsewhere, unreadable] = [-1, -2, -3, -4];
 
-/** An EHB share of 100% among a row's values. */
+/** The integer in `LandscapePlan.values` that stands for a 100% share of essential health benefits (EHB). */
 export const wholeShare = 1_000_000;
 
 /** What a row says about a plan, whatever the county. */
 export interface LandscapePlan {
-  /** Without a variant. */
+  /** The plan's ID without its variant suffix. */
   readonly id: string;
   readonly name: string | undefined;
   readonly issuer: string | undefined;
   readonly ratingArea: number | undefined;
-  /** CMS's own files have no such column. */
+  /** Undefined for CMS's own files, which have no column for the year. */
   readonly planYear: number | undefined;
   readonly isDental: boolean;
   /** Whether the plan is sold both to adults and as a child-only policy. */
   readonly isForAll: boolean;
   readonly hasUnreadableCell: boolean;
-  /** In cents or in parts of `wholeShare`, in the order of `Landscape.columns`. */
+  /** Amounts in cents and shares in millionths, in the order of `Landscape.columns`. */
   readonly values: Int32Array;
 }
 
@@ -51,9 +51,9 @@ export class Landscape {
   /** The file's name in messages. */
   readonly name: string;
   readonly columns: readonly ValueColumn[];
-  /** By state and county. */
+  /** The file's rows, by state and county. */
   readonly states = new Map<string, Map<string, CountyRows>>();
-  /** Plans that have a row without a readable county, which may be any. */
+  /** The IDs of plans that have a row with an unreadable county, and so could be listed in any county. */
   readonly unplaced = new Set<string>();
   /** The last offer of each plan in each rating area. */
   readonly #offers = new Map<string, LandscapePlan>();
@@ -140,7 +140,7 @@ function readShareCell(row: Row, title: string): number {
   return value === undefined ? unstated : Math.round(value * wholeShare);
 }
 
-/** Nearly all amounts are dollars and cents, which every notation reads alike. */
+/** A fast path for plain dollars and cents, which nearly all amounts are, and which every notation reads alike. */
 function readPlainAmount(cell: Cell): number | undefined {
   if (typeof cell === 'object' && cell.kind === 'fault') return undefined;
   const text = textOf(cell);

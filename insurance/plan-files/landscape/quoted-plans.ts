@@ -18,7 +18,7 @@ export class QuotedPlans {
   /** The IDs of dental and small-group plans. */
   readonly others = new Set<string>();
   readonly fingerprints = new Fingerprints();
-  /** The variants of a plan follow each other, and share their rates. */
+  /** Caches the last plan's rates, because the variants of a plan are adjacent and share them. */
   #last: { readonly premiums: Plan['premiums']; readonly rates: PlanCard['rates'] } | undefined;
 
   add(plan: Plan): void {
@@ -29,7 +29,7 @@ export class QuotedPlans {
     const { premiums = [], benefits: _benefits, documents: _documents, ...terms } = plan;
     const shared = this.#last?.premiums === premiums ? this.#last.rates : undefined;
     const card = shared ? { ...toPlanCard(terms), rates: shared } : toPlanCard({ ...terms, premiums });
-    // Quotes leave out the examples wherever there are real plans.
+    // Quotes leave out fictional example plans wherever there are real plans.
     if (card.isFictional) return;
     this.#last = { premiums, rates: card.rates };
     this.fingerprints.add(card);

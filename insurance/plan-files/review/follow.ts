@@ -1,4 +1,4 @@
-/** Gives all variants of a plan what a file changes in one of them. */
+/** Propagates a file's changes in one variant of a plan to the plan's other variants. */
 
 import type { Plan } from '../../../src/plan/types.ts';
 import type { PlanChange } from '../../rules/checks/plan-change.ts';
@@ -7,13 +7,13 @@ import { areSamePlans } from '../decide.ts';
 import type { Mark, Revisions } from '../revisions.ts';
 import { mergeStated, type StatedPlan } from '../stated-plan.ts';
 
-/** A variant that stays as it is has the same object on both sides. */
+/** For an unchanged variant, `before` and `after` are the same object. */
 export interface VariantChange extends PlanChange {
   readonly objectId: string;
-  /** That of `before`; 0 if there is none. */
+  /** The revision of `before`; 0 if the variant is new. */
   readonly revision: number;
   readonly marks?: readonly Mark[] | undefined;
-  /** Undefined if the files lack it. */
+  /** Undefined if the files do not have this variant. */
   readonly stated?: StatedPlan | undefined;
 }
 
@@ -31,19 +31,20 @@ export async function followVariants(
     if (before === undefined || variant.after === undefined) return variant;
     let after = variant.after;
     for (const [at, other] of variants.entries()) {
-      // If a workbook is imported again, the rows that followed last time still have their old values. They are no edit.
+      // If a workbook is imported again, the rows of variants that received a propagated change last time still have
+      // their old values. Comparing with the exported revision keeps those values from counting as edits.
       const { before: from, after: to } = (edits[own] && edits[at]) ?? other;
       if (at !== own && from !== undefined && to !== undefined && from !== to)
         after = shareChange(from, to, after);
     }
-    // Without a revision, nothing tells a value that was left alone from one that is meant.
+    // Without a revision, untouched cells cannot be told from intended ones, so the variant's own cells win.
     if (stated !== undefined && stated.revision === undefined && after !== variant.after)
       after = applyFile(stated, after);
     return { ...variant, after: areSamePlans(before, after) ? before : after };
   });
 }
 
-/** Returns undefined unless the file is a copy of an earlier revision. */
+/** Returns the file's edits relative to its exported revision; undefined if it names none, or the current one. */
 async function findEditsSinceExport(
   { objectId, revision, stated }: VariantChange,
   revisions: Pick<Revisions, 'readPlan'>,

@@ -1,4 +1,4 @@
-/** Returns a function that gives a copy of a value back. Meanwhile it is a blob, which a browser may keep on the disk. */
+/** Serializes a value into a blob, which a browser may move to disk. Returns a function that reads a copy back. */
 export function park<Value>(value: Value): () => Promise<Value> {
   const blob = new Blob([JSON.stringify(value)]);
   return async () => JSON.parse(await blob.text());

@@ -41,7 +41,7 @@ export async function declareComplete(
   );
 }
 
-/** Also returns the affected markets whose quotes have no tax credit until they are declared complete. */
+/** Returns the effect on tax credits, and the affected markets that have no credit until they are declared complete. */
 export async function reviewCredits(
   store: ReviewStore,
   changes: readonly VariantChange[],

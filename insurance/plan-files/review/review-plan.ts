@@ -1,4 +1,6 @@
-/** Turns the decisions about a plan's variants into one change of the whole plan, and checks it as the plan sheet does. */
+/**
+ * Combines the decisions about a plan's variants into one change of the whole plan, and checks it like a manual edit.
+ */
 
 import { count } from '../../../src/lib/count.ts';
 import { groupBy } from '../../../src/lib/group-by.ts';
@@ -24,18 +26,18 @@ export interface Decided extends Decision {
 type InVariants<Item> = Item & { readonly objectIds: readonly string[] };
 
 export interface ReviewedPlan {
-  /** That of one of its variants. */
+  /** The ID of one of the plan's variants. */
   readonly objectId: string;
   readonly name: string;
   readonly kind: 'new' | 'changed' | 'deleted' | 'unchanged';
   /** How many of its variants are written. */
   readonly writes: number;
   readonly changes: readonly InVariants<ChangeLine>[];
-  /** Those that the stored plan does not have. */
+  /** The findings that the import introduces, without those that the stored plan already has. */
   readonly findings: readonly EditFinding[];
   /** Whether it is new, and quotes omit it because it has no rates. */
   readonly isUnquoted?: boolean;
-  /** Whether the file would add or change it, but nothing of that is written. */
+  /** Whether the file would add or change the plan, but the whole change is held back. */
   readonly isHeld?: boolean;
   /** Whether the file names the revision that it is based on. Only then can later edits be merged with it. */
   readonly hasRevision?: boolean;

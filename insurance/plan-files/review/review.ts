@@ -1,4 +1,6 @@
-/** Says all that files would do before anything is written: plan by plan, with findings and the effect on tax credits. */
+/**
+ * Says all that files would do before anything is written: plan by plan, with findings and the effect on tax credits.
+ */
 
 import { toWrite, type Write } from '../../../src/client/writes/transact.ts';
 import { countsTowardBenchmark, findKind } from '../../../src/plan/kind.ts';
@@ -31,15 +33,15 @@ export interface PlanWrites {
   readonly name: string;
   readonly org: string;
   readonly objectIds: readonly string[];
-  /** The characters of its variants, each in the longer of its two versions. */
+  /** The total JSON length of the variants, counting the longer of each one's old and new version. */
   readonly length: number;
   readonly read: () => Promise<Write[]>;
 }
 
 export interface Review {
-  /** Those that change, or differ from the files. */
+  /** The plans that change, or that still differ from the files. */
   readonly plans: readonly ReviewedPlan[];
-  /** How many plans are stored as the files have them. */
+  /** How many stored plans already match the files. */
   readonly matching: number;
   readonly cells: readonly UnreadableCell[];
   /** Why nothing can be imported until somebody says whether the files are an extract. */
@@ -49,7 +51,7 @@ export interface Review {
   /** Where the plans would differ from the landscape file. */
   readonly differences: readonly Difference[];
   readonly notes: readonly string[];
-  /** What the files may do by mistake. Nothing is held up because of these. */
+  /** Warnings about changes that may be unintended. They do not block the import. */
   readonly warnings?: readonly string[];
   readonly credits: CreditEffect;
   /** Whether a plan that changes has rates, before or after. */
@@ -57,9 +59,9 @@ export interface Review {
   /** The markets that could be declared complete, and need that for a tax credit. */
   readonly undeclared: readonly MarketName[];
   readonly writes: readonly PlanWrites[];
-  /** To be sent before the plans. */
+  /** The requests that clear market declarations, to be sent before the plans. */
   readonly withdrawals: readonly Declaration[];
-  /** To be sent after them. */
+  /** The market declarations to send after the plans. */
   readonly declarations: readonly Declaration[];
 }
 
@@ -165,7 +167,7 @@ const noteRevisions = (files: PlanFiles, objectIds: Set<string>): PlanFiles => (
 function parkDecision(decision: Decision, hasRevision: boolean): () => Promise<Decided> {
   const { plan, former, held, ...outline } = decision;
   const name = (plan ?? former ?? held)?.planName;
-  // A plan that is not written is read again if its other variants change.
+  // An unwritten variant's plan is not kept. It is read from the store again if another variant changes.
   const read = isWritten(decision) ? park(decision) : async () => outline;
   return async () => ({ ...(await read()), name, hasRevision });
 }

@@ -5,7 +5,7 @@ import { hasMostNames, type IsHeader } from '../../sheets/joined-tables.ts';
 import type { Table } from '../../sheets/table.ts';
 import { toFieldName } from '../field-name.ts';
 
-/** The columns of a simple table: their names, and how people write them. */
+/** The columns of a "simple table," Planbase's format with one row per benefit: their names and accepted spellings. */
 export const amounts = [
   'deductible',
   'familyDeductible',
@@ -14,7 +14,7 @@ export const amounts = [
   'outOfPocketLimit',
   'familyOutOfPocketLimit',
 ] as const;
-/** Only the first network tier has these. */
+/** Per-person amounts within a family, which only the first network tier has. */
 export const amountsPerPerson = [
   'familyDeductiblePerPerson',
   'familyDrugDeductiblePerPerson',
@@ -25,7 +25,7 @@ export const counts = ['freeVisits', 'copayVisits', 'maxCopayDays'] as const;
 export const texts = ['planName', 'issuer', 'state', 'market', 'metalLevel'] as const;
 const prices = ['copay', 'coinsurance'] as const;
 
-/** A table of plans that are stored already needs only the names of its plans and benefits. */
+/** The columns that every table must have. They are enough to update plans that are already stored. */
 const neededColumns = ['plan', 'planYear', 'benefit'];
 export const requiredColumns: readonly string[] = [
   'plan',
@@ -47,7 +47,7 @@ const planColumns = [
   'ehbShare',
   'offeredTo',
 ];
-/** In the order of an export. */
+/** All columns with fixed names, in the order of an export. */
 export const knownColumns: readonly string[] = [
   'plan',
   'planYear',
@@ -82,10 +82,13 @@ const toOwnColumn = remember((name) =>
   isNetwork(name.slice(0, name.lastIndexOf(' '))) && toColumnName(name) === name ? name : `network ${name}`,
 );
 
-/** Returns the name of the column with a price or an amount of another network tier, as `toColumnName` keeps it. */
+/**
+ * Returns the column name for a price or amount of another network tier, such as `out-of-network copay`. A name that
+ * would not be read back as that tier gets a prefix: `network preferred copay`.
+ */
 export const toTierColumn = (tier: string, member: string): string => toOwnColumn(`${tier} ${member}`);
 
-/** Returns the network tier and the property of such a column; undefined for other columns. */
+/** Splits a name such as `out-of-network copay` into its tier and property; undefined for other columns. */
 const readTierColumn = remember((name): readonly [tier: string, member: string] | undefined => {
   const [, prefix = '', tier = '', member = ''] =
     /^(network )?([^\s,;"][^,;"\t\r\n]*) (\S+)$/.exec(name) ?? [];

@@ -17,7 +17,7 @@ import { readPlanRows } from './missing-values.ts';
 
 type Columns = ReadonlyMap<string, number>;
 
-/** A table with the plan of each row, by the number of the row. */
+/** A table, with a map from each row number to the index of that row's plan. */
 interface GroupedTable {
   readonly table: Table;
   readonly frame: Frame;
@@ -26,13 +26,13 @@ interface GroupedTable {
 }
 
 /**
- * Yields the rows of each plan, wherever they are in the tables. Reads the tables twice: first to find the last row of
- * each plan. Keeps the rows of plans that have further ones.
+ * Yields the rows of each plan, wherever they are in the tables. A first pass counts each plan's rows, so that the
+ * second pass buffers them only until the last one arrives.
  *
  * @param needsPlan whether each row must name its plan
- * @param note gets what people should know about the rows
- * @param warn gets the doubts about readable cells
- * @throws {ExplainedError} if no table has a header, if one has unknown columns, or if rows do not show their plan
+ * @param note receives informational messages about the rows
+ * @param warn receives warnings about cells that are readable but doubtful
+ * @throws {ExplainedError} if no table has a header, if one has unknown columns, or if a row's plan is unclear
  */
 export async function* groupRows(
   tables: readonly Table[],

@@ -5,7 +5,10 @@ import { type Cell, nameTable, type TableRow, textOf } from '../../sheets/row.ts
 import type { Table } from '../../sheets/table.ts';
 import { texts } from './columns.ts';
 
-/** These take any text. In other columns, `N/A` already has a meaning: no deductible, no price, or somebody's note. */
+/**
+ * Columns that accept any text, where `N/A` would be stored as a name. In other columns, `N/A` already has a meaning:
+ * no deductible, no price, or somebody's note.
+ */
 const nameColumns = texts.filter((name) => name !== 'state');
 
 const isNoName = (text: string): boolean => text !== '' && (saysNothing(text) || /^(?:NaN|nan)$/.test(text));

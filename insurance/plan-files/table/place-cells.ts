@@ -15,7 +15,7 @@ function readWrittenCounties(text: string): string[] | undefined {
   return counties.every((county) => county !== undefined) ? counties : undefined;
 }
 
-/** Reads a list of counties, by today's codes. */
+/** Reads a list of counties, and replaces outdated FIPS codes with the current ones. */
 export function readCounties(text: string): string[] | undefined {
   const written = readWrittenCounties(text);
   return written && [...new Set(written.flatMap(toCurrentCodes))];
@@ -30,7 +30,7 @@ function readWrittenParts(text: string): { county: string; zipCodes: string[] }[
   return parts.every((part) => part !== undefined) ? parts : undefined;
 }
 
-/** Reads `31025: 68048 683; 31109: 68347`, by today's codes. */
+/** Reads ZIP codes or prefixes by county, as in `31025: 68048 683; 31109: 68347`. Replaces outdated county codes. */
 export function readParts(text: string): Record<string, string[]> | undefined {
   const written = readWrittenParts(text);
   const parts: Record<string, string[]> = {};
@@ -39,7 +39,7 @@ export function readParts(text: string): Record<string, string[]> | undefined {
   return written && parts;
 }
 
-/** Unreadable cells are reported with the rates. */
+/** Returns a row that reports nothing, because its unreadable cells are reported when the rates are read. */
 const toSilentRow = (tableRow: TableRow): Row => new Row([tableRow], () => {});
 
 export function readPlaces(tableRow: TableRow): Places {
@@ -48,9 +48,9 @@ export function readPlaces(tableRow: TableRow): Places {
 }
 
 /**
- * Names a row's former and unknown county codes.
+ * Reports a row's outdated and unknown county codes.
  *
- * @param seen the codes of earlier rows, so that each is named once. Those of this row are added
+ * @param seen the codes of earlier rows, so that each is reported once. This row's codes are added to it
  */
 export function* checkCounties(tableRow: TableRow, seen: Set<string>): Generator<Finding> {
   const { place } = tableRow;

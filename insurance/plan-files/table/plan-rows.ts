@@ -10,10 +10,10 @@ export type Cell = string | number;
 export type Cells = Readonly<Record<string, Cell | undefined>>;
 
 /**
- * Returns the rows of a plan in a simple table: one for each benefit. Each names its plan, so that they may be sorted.
- * The first one also has the columns of the plan.
+ * Returns a plan's table rows, one for each benefit. Each row names its plan, so that the rows may be sorted. The first
+ * row also has the plan-level values.
  *
- * @param revision the one that the table will be a copy of
+ * @param revision the plan's revision at the time of the export
  */
 export function toRows(plan: Plan, revision?: number): readonly Cells[] {
   const { planCostShares, benefits = [], documents, attributes } = plan;
@@ -45,7 +45,7 @@ export function toRows(plan: Plan, revision?: number): readonly Cells[] {
 /** Returns the cells that say which plan a row belongs to. */
 export function toKeyCells({ _org, objectId, planYear }: Plan, revision?: number): Cells {
   return {
-    // `makePlan` puts the organization and the year around it.
+    // Strips the organization and the year, which `makePlan` adds again on import.
     plan: objectId.slice(_org.length + 1, -`:${planYear}`.length) || objectId,
     planYear,
     revision: revision && writeRevision(revision),

@@ -10,7 +10,7 @@ import { type Cells, toFormerRows, toRows, toText } from './plan-rows.ts';
 import { premiumColumns, rateColumns, rateWords, toPremiumRows } from './premium-rows.ts';
 import { toTablePlan } from './table-plan.ts';
 
-/** A plan, and the revision that the table will be a copy of. */
+/** A plan, and its revision at the time of the export. */
 export interface PlanAtRevision {
   readonly plan: Plan;
   readonly revision?: number | undefined;
@@ -35,8 +35,8 @@ interface Sheet {
 type ReadPlansAgain = () => AsyncIterable<PlanAtRevision> | Iterable<PlanAtRevision>;
 
 /**
- * Tables of plans as an import reads them: one with a row for each benefit, and one with a row for each rating area.
- * Columns are added first and plans written later, so only xlsx keeps the table in memory.
+ * Exports plans as two importable tables: one with a row per benefit, and one with a row per rating area. A first pass
+ * (`add`) collects the columns and a second writes the rows, so only xlsx keeps the tables in memory.
  */
 export class PlanTable {
   readonly #plans: Sheet = {
@@ -74,7 +74,7 @@ export class PlanTable {
     return undefined;
   }
 
-  /** Says what the table lacks of the plans in it; undefined if nothing. */
+  /** Says which data of the exported plans the table leaves out; undefined if none. */
   get omission(): string | undefined {
     if (!this.#omitsCustom) return undefined;
     return 'The table leaves out custom fields. Importing it keeps the stored ones, and an .ndjson export has them.';

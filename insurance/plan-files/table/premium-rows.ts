@@ -14,7 +14,7 @@ export const rateColumns: readonly string[] = [
   ...familyTiers,
 ];
 
-/** In the order of an export. An import ignores the four that describe the plan. */
+/** All columns, in the order of an export. An import ignores `planName`, `issuer`, `metalLevel`, and `market`. */
 export const premiumColumns: readonly string[] = [
   'plan',
   'planYear',

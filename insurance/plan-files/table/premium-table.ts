@@ -28,7 +28,7 @@ export interface TableRates {
   readonly id: string;
   readonly planYear: string;
   readonly revision: number | undefined;
-  /** Of its first row. */
+  /** The location of the plan's first row. */
   readonly place: Place;
   /** Whether the rates only count if the plan table has the plan. */
   readonly isOptional?: boolean;
@@ -114,7 +114,7 @@ function toColumns(table: Table, { texts }: Header): ReadonlyMap<string, number>
   const columns = new Map<string, number>();
   const refuse = (fault: string) => new ExplainedError(`${nameTable(table)} ${fault}.`);
   for (const [at, text] of texts.entries()) {
-    // Columns without a name must be empty.
+    // Skips unnamed columns. `isShifted` later checks that their cells are empty.
     if (text === '') continue;
     const name = columnNames.get(squash(text));
     if (name === undefined)
@@ -178,7 +178,7 @@ function readPlanRates(id: string, planYear: string, rows: readonly [TableRow, .
   };
 }
 
-/** The rows of one period stand alone if each has places of its own. */
+/** Gives each row of a period its own group if all rows name places and none overlap. Otherwise, returns one group. */
 function splitByPlace(rows: [TableRow, ...TableRow[]]): [TableRow, ...TableRow[]][] {
   if (rows.length === 1) return [rows];
   const places = rows.map(readPlaces);

@@ -100,7 +100,7 @@ function readCount(text: string): number | undefined {
   return count === 0 ? undefined : count;
 }
 
-/** A spreadsheet writes a long number as `1.23457E+13`, and forgets its last digits. */
+/** Rejects an ID such as `1.23457E+13`, a long number whose last digits a spreadsheet has dropped. */
 export const readId = (text: string): string | undefined =>
   /^\d[\d.,]*E\+\d+$/i.test(text) ? undefined : text;
 
@@ -218,7 +218,7 @@ function readTier(row: Row, former: Row, toColumn: (member: string) => string): 
   )
     return before;
   const price = row.price(columns);
-  // A spreadsheet writes `$30.00` as `30`.
+  // An equal price keeps its stored wording, because a spreadsheet rewrites `$30.00` as `30`.
   const hasValue = price?.copay !== undefined || price?.coinsurance !== undefined;
   const isSame = () => equal({ ...price, text: '' } as JsonObject, { ...before, text: '' } as JsonObject);
   return hasValue && before !== undefined && isSame() ? before : price;

@@ -43,12 +43,13 @@ export async function shareRates(
   return shared;
 }
 
+/** Wraps the rows of a rate table as a `StatedPlan` that has only rates. */
 export function stateTableRates({ id, planYear, revision, change }: TableRates, org: string): StatedPlan {
   return { id, planYear, revision, objectId: toObjectId(org, id, planYear), rates: change };
 }
 
 function shareNew(first: TableRates, siblings: readonly Sibling[]): TableRates[] {
-  // An export shows rates as they were stored, even if its variants differ.
+  // Rates in an export are not shared, because it has each variant's stored rates, even if they differ.
   if (first.revision !== undefined) return [];
   const rivals = siblings.flatMap(({ rates }) => (rates !== undefined && differs(rates, first) ? rates : []));
   if (rivals.length > 0) return refuse(first, rivals);
@@ -75,7 +76,8 @@ async function shareChange(
   if (premiums === undefined) return [];
   const isChanged = !areSameRates(premiums, stored.premiums);
   if (!isChanged && !siblings.some(({ rates }) => rates !== undefined && differs(rates, first))) return [];
-  // The same file may have been imported before, perhaps only in part.
+  // Shares edited rates even if variant 01 already has them, since an earlier import of this file may have been
+  // partial.
   const isShared = isChanged || (await isEdited(first));
 
   const change: ChangeRates = (plan) => ({

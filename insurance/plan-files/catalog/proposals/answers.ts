@@ -1,4 +1,4 @@
-/** Builds the corrections that answer a question. */
+/** Builds the corrections (rules for reading a column or a cell's text) that answer a question about a sheet. */
 import { groupBy } from '../../../../src/lib/group-by.ts';
 import { type Correction, toPlain } from '../../../people-files/census/corrections.ts';
 import { toFieldName } from '../../field-name.ts';
@@ -16,7 +16,7 @@ export const listHeaders = (sources: readonly Source[]): string[] => [
 export const listTargets = ({ sources }: CorrectedSheet, header: string): Target[] =>
   sources.filter(({ column }) => column.header === header).map(({ target }) => target);
 
-/** Changes the targets of some sources, and keeps what else their columns mean. */
+/** Returns corrections that change the targets of `sources`, and keep the other targets of their columns. */
 export function changeTargets<Changed extends Source>(
   corrected: CorrectedSheet,
   sources: readonly Changed[],

@@ -8,10 +8,10 @@ export interface WordedColumn extends SheetColumn {
 
 export const withWords = (column: SheetColumn): WordedColumn => ({ ...column, words: toWords(column.title) });
 
-/** A meaning that fits both the header and the values of a column. Another column may fit it better. */
+/** A possible mapping of a column to plan values, judged by its header and cells. Another column may fit better. */
 export interface Candidate {
   readonly column: WordedColumn;
   readonly targets: readonly Target[];
-  /** The lowest is the surest. */
+  /** A lower rank is a more confident match. */
   readonly rank: number;
 }

@@ -15,14 +15,14 @@ import { type Match, matchCost, type Rule } from './match-header.ts';
 import { isAmbiguousAbbreviation, isReadable, listTexts, measure, most } from './values.ts';
 import { hasAny, toWords, type Words } from './words.ts';
 
-/** In `OON PCP / Specialist`, such a word holds for both sides. */
+/** Words that apply to every part of a header, as `OON` (`out`) does in `OON PCP / Specialist`. */
 const sharedWords = ['out', 'family', 'drug', 'child'];
 
 const isPrice = (name: string): boolean => findColumn(name)?.kind === 'price';
 const without = (words: Words, ...unwanted: string[]): Words =>
   words.filter((word) => !unwanted.includes(word));
 
-/** Returns what the header says, whether or not the values can be read that way. */
+/** Returns the mapping that the header suggests, whether or not the cells can be read that way. */
 export function findCostCandidate(column: WordedColumn, services: readonly Rule[]): Candidate | undefined {
   const pairShare = measure(column, (text) => splitPair(text).length === 2);
   const sides = pairShare > 0 ? findSides(column, services, pairShare >= most) : undefined;
@@ -35,7 +35,7 @@ export function findCostCandidate(column: WordedColumn, services: readonly Rule[
       ...(isPrice(name) && readQualifiers(column)),
     }),
   );
-  // A column for one value is surer than one for several.
+  // A column that fills one value ranks better than a column that fills several.
   return { column, targets, rank: Math.max(...matches.map(({ rank }) => rank)) + matches.length - 1 };
 }
 
@@ -69,7 +69,10 @@ function findWhole(column: WordedColumn, services: readonly Rule[]): Match[] | u
   return several?.every(({ name }) => isPrice(name)) ? several : undefined;
 }
 
-/** A family or a specialist costs more, so `80/20` is something else, such as the plan's share and the member's. */
+/**
+ * Whether the first number of a pair is the larger. Individual/family and primary/specialist pairs ascend, so `80/20`
+ * is something else, such as the plan's share and the member's.
+ */
 function isDescendingPair(text: string): boolean {
   const [first, second] = splitPair(text).map((half) => readQuantity(half, american));
   return first !== undefined && second !== undefined && !text.includes('%') && first > second;
@@ -102,7 +105,8 @@ function findSides(
   if (!hasMostlyPairs || hasAny(words, 'individual person family primary specialist') || words.length === 0)
     return undefined;
   if (measure(column, isDescendingPair) >= most) return undefined;
-  // Without further words, the trade writes these two kinds of pairs.
+  // By industry convention, an unlabeled pair is individual/family for a deductible or an out-of-pocket maximum, and
+  // primary/specialist for a copay.
   if (hasAny(words, 'deductible oop')) return contrast('individual', 'family');
   return hasAny(words, 'copay office doctor') ? contrast('primary', 'specialist') : undefined;
 }
@@ -139,7 +143,7 @@ export function fitsValues({ column, targets }: Omit<Candidate, 'rank'>, notatio
   return targets.every(({ name, half }) => {
     const { kind, read = String } = findColumn(name) ?? {};
     if (kind === 'price' && hasNoPrices(column)) return false;
-    // The end of `RX_DED_IND` can stand for "indicator," too.
+    // A column of only 0 and 1 is a flag: `IND` in `RX_DED_IND` can mean "indicator" as well as "individual."
     if (kind === 'amount' && column.values.has('1') && measure(column, (text) => /^[01]$/.test(text)) === 1)
       return false;
     const isUsable = (cell: Cell) =>
@@ -147,7 +151,7 @@ export function fitsValues({ column, targets }: Omit<Candidate, 'rank'>, notatio
       isUncoveredHalf(cell, { name, half }) ||
       isReadable(cell, read, notation) ||
       (kind === 'price' && isAmbiguousAbbreviation(textOf(cell))) ||
-      // A fraction is unreadable only until its question is answered.
+      // A bare fraction such as 0.2 becomes readable once the user has said what it means.
       (kind === 'price' && readBareNumber(textOf(cell), findCellNotation(cell, notation))?.rest === '');
     return (
       measure(column, (_, cell) => isUsable(half === undefined ? cell : takeHalf(cell, half, name))) >= most

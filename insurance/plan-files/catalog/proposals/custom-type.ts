@@ -7,9 +7,9 @@ import { hasAny, toWords, type Words } from './words.ts';
 const maxItemWords = 4;
 
 /**
- * Proposes the type of a company's own field. Text is the safe choice, because it keeps every cell.
+ * Proposes the type of a custom field. Text is the safe choice, because it keeps every cell.
  *
- * @param share of the filled cells that another type must be able to read
+ * @param share the fraction of the filled cells that a type other than text must be able to read
  */
 export function proposeType(
   column: SheetColumn,
@@ -41,13 +41,13 @@ export function proposeType(
 const isTimestamp = (text: string): boolean =>
   /^\d{4}-\d\d-\d\d[T ]\d\d:[\d:.]+Z?$/i.test(text) && hasTime(text);
 
-/** Whether digits name something, so that no digit may be lost. */
+/** Whether the column has identifiers, such as ZIP codes, which could lose digits if they were stored as numbers. */
 function hasCodes(words: Words, texts: readonly string[]): boolean {
   if (hasAny(words, 'id code zip fips phone fax ein tin npi naic sic bin')) return true;
   return words.at(-1) === 'number' || texts.some((text) => /^0\d|^\d{16}|^\d+e\d+$/i.test(text));
 }
 
-/** Sentences have semicolons, too. */
+/** Whether the cells are lists separated by semicolons. Items must be short, because sentences have semicolons, too. */
 function hasLists(words: Words, texts: readonly string[]): boolean {
   if (hasAny(words, 'note notes comment comments remarks description')) return false;
   const isShort = (item: string) => item.trim().split(/\s+/).length <= maxItemWords && !/[$%]/.test(item);

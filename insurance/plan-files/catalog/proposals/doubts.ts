@@ -37,7 +37,7 @@ export function askAboutNines(corrected: CorrectedSheet, { column, target, take 
           : []),
         replaceValues('Yes, keep the number', header, open, (text) => text),
       ],
-      // Planbase calculates nothing from a company's own numbers.
+      // The question is optional for plain numbers, since Planbase calculates nothing from a company's custom fields.
       isOptional: kind === 'number',
     },
   ];
@@ -49,7 +49,7 @@ function hasDeductibleTerms(column: SheetColumn, words: Words): boolean {
     /^(?:(?:after|before|no|(?:not )?subject to) ded\w*|ded\w* (?:applies|waived|does not apply))$/i;
   if (measure(column, (text) => term.test(text)) >= most) return true;
   if (hasAny(words, 'after-deductible no-deductible')) return true;
-  // These describe the deductible itself.
+  // Words such as "embedded" describe the deductible itself, not whether it applies to a price.
   if (!words.includes('deductible') || hasAny(words, 'embedded aggregate high combined carryover oop'))
     return false;
   const isFlag = (text: string) =>
@@ -71,7 +71,7 @@ function namesOtherPart(words: Words, ofPrice: Words): boolean {
   );
 }
 
-/** A custom field changes no price, so somebody must know if a part of one ends up there. */
+/** Asks about columns that seem to hold part of a price, but would become custom fields, which affect no price. */
 export function askAboutSideColumns(corrected: CorrectedSheet, chosen: ReadonlySet<string>): Question[] {
   const prices = corrected.listPrices().map(({ column }) => toWords(column.title));
   if (prices.length === 0) return [];

@@ -19,7 +19,7 @@ const marketValues = /individual|group|shop|small|large|medicare|medicaid|studen
 const otherSubjects =
   'prior previous old last next renewal mapped parent group employer client account broker network drug formulary zip county area row file form filing billing member individual';
 
-/** Added to the rank of a weaker kind of evidence. It exceeds the number of phrases for a meaning. */
+/** The rank penalty for weaker evidence. It exceeds the number of phrases in any entry of `vocabulary.ts`. */
 const weaker = 20;
 
 export function listFieldCandidates(column: WordedColumn, sheet: CatalogSheet): Candidate[] {

@@ -12,7 +12,9 @@ import { isWording } from './values.ts';
 /** A narrower table without known headers is more likely a legend or a list of contacts. */
 const minUnknownWidth = 5;
 
-/** Finds the header below any titles, counting from 1. Returns undefined if the table does not look like one of plans. */
+/**
+ * Finds the header below any titles, counting from 1. Returns undefined if the table does not look like one of plans.
+ */
 export function findHeaderRow(table: Table): number | undefined {
   // A merged title repeats its text in each cell.
   const rows = table.beginning.map((cells) =>

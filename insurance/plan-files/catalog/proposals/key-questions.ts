@@ -20,7 +20,7 @@ type Groups = readonly (readonly SheetRow[])[];
 
 const maxAnswers = 3;
 const maxAddedColumns = 3;
-/** Each column that is tried takes a pass over the rows. */
+/** Limits the candidates for a key, since each one takes a pass over the rows. */
 const maxTriedColumns = 20;
 
 const secondIds = 'With a longer key, plans that are already stored would get second IDs.';
@@ -93,7 +93,7 @@ function askAboutPartialKey(corrected: CorrectedSheet, keys: readonly Source[]):
   return [{ text, headers, answers: choices.map((added) => toKeyAnswer(corrected, added)), ...awaited }];
 }
 
-/** Adds the keys that tell the rows of each group apart, unless they would make a plan of an out-of-network row. */
+/** Offers keys that tell the rows of each group apart, unless an out-of-network row would become a plan of its own. */
 function offerKeys(
   corrected: CorrectedSheet,
   groups: Groups,
@@ -114,7 +114,7 @@ function offerKeys(
 const divide = (groups: Groups, { at }: SheetColumn): Groups =>
   groups.flatMap((rows) => [...groupBy(rows, ({ cells }) => textOf(cells[at])).values()]);
 
-/** Makes a column a part of the key, besides what it means. */
+/** Returns the correction that adds a column to the key, and keeps the column's other targets. */
 function toKey(corrected: CorrectedSheet, header: string) {
   const others = listTargets(corrected, header).filter(({ name }) => name !== 'plan');
   return { header, meaning: writeMeaning([{ name: 'plan' }, ...others]) };
@@ -168,7 +168,7 @@ function suggestKeys(corrected: CorrectedSheet, groups: Groups): Answer[] {
 
 const areSingle = (groups: Groups): boolean => groups.every(({ length }) => length === 1);
 
-/** Adds the column that tells the most rows apart, until all are. Returns that combination, or none. */
+/** Greedily adds the column that tells the most rows apart, until all are distinct. Returns that key, or none. */
 function combine(
   groups: Groups,
   columns: readonly SheetColumn[],

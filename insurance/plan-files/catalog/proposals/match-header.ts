@@ -15,7 +15,7 @@ import { hasAny, toWords, type Words } from './words.ts';
 export interface Match {
   /** One of Planbase's own headers. */
   readonly name: string;
-  /** Of several columns with one meaning, the lowest rank is the surest. */
+  /** Among columns that match the same `name`, the lowest rank is the most confident match. */
   readonly rank: number;
 }
 

@@ -1,4 +1,4 @@
-/** Finds in a sheet the values for which a person would otherwise have to give one default. */
+/** Offers columns of a sheet as the source of a required value, which would otherwise need one default for all rows. */
 import { count } from '../../../../src/lib/count.ts';
 import { readAmount } from '../../../sheets/cells.ts';
 import { textOf } from '../../../sheets/row.ts';
@@ -16,7 +16,7 @@ import { hasAny, type Words } from './words.ts';
 
 const maxOfferedColumns = 5;
 
-/** Returns the answers that fill a required value from the sheet. A column that has it in some rows stays its only source. */
+/** Returns the answers that fill a required value from the sheet; none if a column already fills it in some row. */
 export function offerColumns(corrected: CorrectedSheet, name: string): Answer[] {
   if (!corrected.sheet.rows.every((row) => isEmpty(corrected.cell(row, name)))) return [];
   if (name === 'deductible') return offerDeductibles(corrected);
@@ -57,7 +57,7 @@ function offerDeductibles(corrected: CorrectedSheet): Answer[] {
     });
 }
 
-/** Finds the column of names, or else of keys, in which some plan has its type. */
+/** Finds the name column, or else the key column, in which some cell contains a plan type, as `Elm Gold HMO` does. */
 function findTypedNames(corrected: CorrectedSheet): SheetColumn | undefined {
   return [...corrected.listSources('planName'), ...corrected.listSources('plan')].find(
     ({ column, target }) => target.half === undefined && listTexts(column).some(findTypeInName),
@@ -71,7 +71,9 @@ function offerTypeInName(corrected: CorrectedSheet): Answer[] {
   return [{ label: "Take the type from each plan's name", corrections: [{ header, meaning }] }];
 }
 
-/** The default is already an answer, so nothing waits for this one. */
+/**
+ * Points out plan names that contradict the default type. The question is optional, since the user chose the default.
+ */
 export function askAboutDefaultType(corrected: CorrectedSheet): Question[] {
   const given = corrected.defaults.get('planType');
   const column = given ? findTypedNames(corrected) : undefined;

@@ -16,20 +16,20 @@ interface Prices extends Source {
   readonly words: Words;
   /** The numbers without a sign or a word that says whether they are dollars. */
   readonly bare: readonly { readonly text: string; readonly number: number }[];
-  /** From 0 to 1, the percentages of which no word says who pays them. */
+  /** The percentages, from 0 to 1, whose cells do not say whether the member or the plan pays them. */
   readonly shares: readonly number[];
   /** From 0 to 1, the percentages that are called coinsurance. Some insurers use that word for their own share. */
   readonly coinsurances: readonly number[];
   readonly hasDollars: boolean;
 }
 
-/** For these, 20 or 80 is as likely a percentage as a copay. */
+/** Benefits for which 20 or 80 is as likely a percentage as a copay. */
 const usuallyShared =
   /dental|orthodontia|hospital|inpatient|outpatient-|imaging|equipment|specialty|childbirth|^out-of-network/;
 
-/** For these, a sheet often has the most dollars that the plan pays. */
+/** Benefits for which a sheet often has an allowance, the most that the plan pays, instead of a price. */
 const usuallyAllowance = /orthodontia|infertility|glasses|hearing|^out-of-network benefit eye/;
-/** For these, it often has the number of covered visits or days. */
+/** Benefits for which a sheet often has the number of covered visits or days instead of a price. */
 const usuallyCounted = /chiropractic|acupuncture|therapy|nursing|home-health/;
 
 const isFraction = ({ number }: { readonly number: number }): boolean => number > 0 && number < 1;
@@ -132,7 +132,10 @@ function askAboutOnes(corrected: CorrectedSheet, all: readonly Prices[]): Questi
     });
 }
 
-/** A high percentage in one column casts doubt on all: beside 100% and 80%, 40% is the plan's share, too. */
+/**
+ * Asks whether the plan or the member pays the percentages. A high percentage in one column casts doubt on all columns:
+ * next to 100% and 80%, 40% is the plan's share, too.
+ */
 function askWhoPays(
   corrected: CorrectedSheet,
   all: readonly Prices[],
@@ -144,7 +147,8 @@ function askWhoPays(
     .filter((share) => share > 0.5);
   const isSettled = ({ target: { share }, column }: Prices) =>
     share === 'plan pays' || (share !== undefined && chosen.has(column.header));
-  // Another answer may give a single percentage to both sides of a split column, so this one is for both.
+  // This question covers both sides of a column of pairs, because the answer to another question may apply a single
+  // percentage to both sides.
   const withShares = new Set(unlabeled.filter(({ shares }) => shares.length > 0).map(({ column }) => column));
   const mayHaveShares = ({ shares, column, bare, hasDollars }: Prices) =>
     shares.length > 0 || (withShares.has(column) && (hasDollars || bare.length === 0));
@@ -168,7 +172,7 @@ function askWhoPays(
   ];
 }
 
-/** A plan hardly pays less, so a row with a lower percentage has the member's shares. */
+/** A plan rarely pays less than this share, so a row with a lower percentage lists what the member pays. */
 const minPlanShare = 0.3;
 
 /** A member rarely pays more than half in network, so `80% coinsurance` may be the plan's share. */

@@ -1,4 +1,7 @@
-/** Proposes a meaning for each column of a company's sheet. Nothing is stored until a person accepts that. */
+/**
+ * Proposes a meaning (a mapping to plan values) for each column of a company's sheet. Nothing is stored until a person
+ * accepts the proposal.
+ */
 import { count } from '../../../../src/lib/count.ts';
 import { ignore } from '../../../people-files/census/corrections.ts';
 import { textOf } from '../../../sheets/row.ts';
@@ -18,7 +21,7 @@ import { listTexts, measure, measureReadable, most } from './values.ts';
 import { hasAny, toWords } from './words.ts';
 
 interface Proposal {
-  /** By header. */
+  /** The proposed meaning of each column, by header. */
   readonly meanings: ReadonlyMap<string, string>;
   readonly warnings: readonly string[];
 }
@@ -66,7 +69,10 @@ export function proposeMeanings(sheet: CatalogSheet, settled: ReadonlyMap<string
   };
 }
 
-/** A company may use one of Planbase's own headers, such as `market` or `revision`, for something else. */
+/**
+ * Maps a column with one of Planbase's own headers to that value, if the column fits it. A company may use a header
+ * such as `market` or `revision` for something else.
+ */
 function keepOwnHeader(column: WordedColumn, { notation }: CatalogSheet): Candidate[] {
   const { title } = column;
   const own = [{ column, targets: [{ name: title }], rank: -Infinity }];
@@ -79,7 +85,10 @@ function keepOwnHeader(column: WordedColumn, { notation }: CatalogSheet): Candid
   return fits || parseCustomHeader(title) !== undefined ? own : [];
 }
 
-/** Headings that span columns are not read. So a deductible below "Out-of-network" or "Family" must not pass for the usual one. */
+/**
+ * Whether a group heading above the header changes what a column means. Group headings are not mapped, so a deductible
+ * below "Out-of-network" or "Family" would otherwise pass for the individual one in network.
+ */
 export function isUnderOtherHeading(
   { column, targets }: Candidate,
   { table, headerRow }: CatalogSheet,
@@ -97,7 +106,7 @@ export function isUnderOtherHeading(
     : adds('family', 'individual') || adds('drug', 'medical');
 }
 
-/** Gives each meaning to its surest column, and to those that complete that one. */
+/** Assigns each plan value to its best-ranked column, and to columns that complement that column (see `completes`). */
 function choose(
   candidates: readonly Candidate[],
   fixed: readonly Candidate[],
@@ -145,7 +154,7 @@ function completeId(targets: Targets, open: readonly WordedColumn[]): void {
     targets.set(start, [{ name: 'validFrom' }, { name: 'planYear' }]);
 }
 
-/** Makes a private field of each remaining column. Returns the headers for which a plan has no room. */
+/** Makes a custom field of each remaining column. Returns the headers that exceed the limit of custom fields. */
 function addCustomFields(targets: Targets, open: readonly SheetColumn[], sheet: CatalogSheet): string[] {
   const names = new Set(
     [...targets.values()].flat().flatMap(({ name }) => parseCustomHeader(name)?.name ?? []),

@@ -1,4 +1,4 @@
-/** What only a person can say about a sheet. A question is asked only if its answer changes what is stored. */
+/** Lists the questions for the user about a sheet. A question is asked only if its answer changes what is stored. */
 
 import { count } from '../../../../src/lib/count.ts';
 import { toPlain } from '../../../people-files/census/corrections.ts';
@@ -22,7 +22,7 @@ import { askAboutRivals } from './rival-questions.ts';
 import { takeTurns } from './take-turns.ts';
 import { isReadable, listFilled, most } from './values.ts';
 
-/** What a new plan needs besides its key, and how a question calls that. */
+/** The values that a new plan needs besides its key, each with the noun that questions use for it. */
 const requiredValues = { planYear: 'year', planType: 'type', deductible: 'deductible' };
 
 export function listQuestions(settled: SettledSheet): Question[] {
@@ -49,7 +49,7 @@ export function listQuestions(settled: SettledSheet): Question[] {
   ];
   // A column with several meanings may raise the same question for each.
   const distinct = [...new Map(questions.map((question) => [question.text, question])).values()];
-  // The saved meaning of a renamed column may answer any other question about it.
+  // Questions about renamed columns come first, because a column's saved meaning may answer the other questions.
   return takeTurns([...aboutLostKey, ...askAboutNewColumns(settled), ...distinct.sort(byUrgency)]);
 }
 
@@ -59,7 +59,7 @@ const byUrgency = (a: Question, b: Question): number =>
 
 function askForDefault(corrected: CorrectedSheet, name: string, noun: string): Question[] {
   const { defaults, sheet } = corrected;
-  // Even a stored plan is found only with its year.
+  // "No default" is not an answer for the year, which is needed even to look up a stored plan.
   const isAnswered = name === 'planYear' ? Boolean(defaults.get(name)) : defaults.has(name);
   if (isAnswered || corrected.listSources('objectId').length > 0) return [];
   const lacking = sheet.rows.filter((row) => {
@@ -126,7 +126,7 @@ function askAboutMixture(corrected: CorrectedSheet, source: Source): Question[] 
   const custom = parseCustomHeader(source.target.name);
   if (custom?.type !== 'number') return [];
   const { header, values } = source.column;
-  // 0 is the same either way.
+  // Zeros are left out, because 0 and 0% are the same number.
   const texts = [...values.values()]
     .map(({ cell }) => source.take(cell))
     .filter((cell) => readCell(cell, readQuantity, corrected.notation).value)
@@ -150,7 +150,9 @@ function askAboutMixture(corrected: CorrectedSheet, source: Source): Question[] 
 
 const typeNouns = { number: 'numbers', date: 'dates', 'yes/no': 'yes or no' };
 
-/** A few cells such as `TBD` make a text of a whole column, in which a range then finds nothing. */
+/**
+ * Offers a better type for a column that is text only because of a few cells such as `TBD`, which breaks range filters.
+ */
 function askAboutText(corrected: CorrectedSheet, source: Source): Question[] {
   const { column, target } = source;
   const custom = parseCustomHeader(target.name);

@@ -1,4 +1,4 @@
-/** Offers the saved meaning of a column that is gone for a column that is new. */
+/** Asks whether a new column is a renamed one, and should take over the saved mapping of a column that is missing. */
 import { ignore } from '../../../people-files/census/corrections.ts';
 import { isKey, parseMeaning } from '../meanings.ts';
 import { type Answer, awaited, type Question } from '../review-types.ts';
@@ -11,7 +11,7 @@ import { fitsValues } from './cost-candidates.ts';
 import { listNames, quote } from './phrasing.ts';
 
 const maxAnswers = 5;
-/** Each meaning that is tried takes a pass over the values of a column. */
+/** Limits the saved meanings to try, since each one takes a pass over the values of a column. */
 const maxTriedMeanings = 20;
 
 const listNewColumns = ({ corrected, origins }: SettledSheet): SheetColumn[] =>
@@ -26,7 +26,10 @@ const toRenaming = (label: string, gone: GoneColumn, { header }: SheetColumn): A
 const sortByDistance = <Item extends { readonly at: number }>(items: readonly Item[], at: number): Item[] =>
   items.toSorted((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at));
 
-/** This question stops the command, too, because every plan would be stored a second time. */
+/**
+ * Asks which column replaces a missing column of the saved key. Even the command line requires an answer, because with
+ * another key, every plan would be stored a second time.
+ */
 export function askAboutLostKey(settled: SettledSheet): Question[] {
   const { corrected, gone, hasLostKey, added } = settled;
   if (!hasLostKey || corrected.listSources('objectId').length > 0) return [];
@@ -55,7 +58,7 @@ export function askAboutNewColumns(settled: SettledSheet): Question[] {
   return listNewColumns(settled).flatMap((column) => {
     const { header } = column;
     const meaning = meanings.get(header) ?? ignore;
-    // A column that has the meaning of one that is gone can only be that one.
+    // If the new column's proposed meaning equals that of a missing column, no other missing column is offered.
     const same = settled.gone.filter((gone) => gone.meaning === meaning);
     const likely = same.length > 0 ? same.filter((gone) => open.includes(gone)) : open;
     const worded = withWords(column);
@@ -86,7 +89,10 @@ export function askAboutNewColumns(settled: SettledSheet): Question[] {
 const hasCorrectedValues = ({ corrections }: GoneColumn): boolean =>
   corrections.some(({ value }) => value !== undefined);
 
-/** Whether a new column is already read as this one was. A mere proposal lacks the corrections of its values. */
+/**
+ * Whether a new column already has the meaning of the missing column. A merely proposed meaning is not enough if the
+ * missing column also had replacements for cell texts, which a proposal lacks.
+ */
 const hasSuccessor = ({ added, meanings, origins }: SettledSheet, gone: GoneColumn): boolean =>
   gone.meaning !== ignore &&
   [...added].some(

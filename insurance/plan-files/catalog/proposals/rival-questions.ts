@@ -1,4 +1,4 @@
-/** Asks which column has a value that two columns claim. */
+/** Asks which column to use if several ("rivals") match the same plan value. */
 import type { Correction } from '../../../people-files/census/corrections.ts';
 import { textOf } from '../../../sheets/row.ts';
 import { readCell, splitPair, toComparable } from '../cells.ts';
@@ -40,7 +40,7 @@ export function askAboutRivals(corrected: CorrectedSheet, chosen: ReadonlySet<st
   ];
 }
 
-/** A plan often has several codes and names, which are meant to differ. */
+/** Lists the fields that a column could fill, except the key and the name: a plan often has several codes and names. */
 const listRivalFields = ({ sheet }: CorrectedSheet, column: WordedColumn): Candidate[] =>
   listFieldCandidates(column, sheet).filter(({ targets }) =>
     targets.every(({ name }) => name !== 'plan' && name !== 'planName'),
@@ -128,7 +128,10 @@ function askAboutRival(corrected: CorrectedSheet, rival: Candidate): Question[] 
   return [];
 }
 
-/** Gives a rival its meaning. A column that is left without one becomes a custom field. */
+/**
+ * Returns corrections that move `targets` from the columns now in use (`winners`) to `rival`. A column that is left
+ * without a target becomes a custom field.
+ */
 function replaceWinners(
   corrected: CorrectedSheet,
   rival: SheetColumn,
@@ -138,7 +141,7 @@ function replaceWinners(
   const lost = winners.map(({ target }) => target);
   const columns = [...new Set(winners.map(({ column }) => column))];
   const present = columns.flatMap(({ header }) => listTargets(corrected, header));
-  // A year that comes from the effective date goes with that date.
+  // If the plan year is read from the effective date, the year moves to the new date column, too.
   const year = lost.some(({ name }) => name === 'validFrom')
     ? present.filter(({ name }) => name === 'planYear')
     : [];
@@ -153,7 +156,7 @@ function replaceWinners(
   return [{ header: rival.header, meaning: writeMeaning([...targets, ...year]) }, ...ofWinners];
 }
 
-/** A sheet often repeats its headers for the other network. */
+/** Offers to read a column as out of network, because a sheet often repeats its headers for those values. */
 function offerOutOfNetwork(corrected: CorrectedSheet, { column: { header }, targets }: Candidate): Answer[] {
   const outside = targets.map((target): Target => ({ ...target, name: `out-of-network ${target.name}` }));
   if (targets.some(({ name }) => name.startsWith('out-of-network '))) return [];
@@ -180,7 +183,7 @@ function askAboutPair(corrected: CorrectedSheet, pair: Candidate, costs: readonl
   const ofFamily = toSource(family, { name: second.name }, [], corrected.notation);
   if (!hasPairs && ofPair !== undefined && findDisagreement(corrected, ofPair, ofFamily) === undefined)
     return [];
-  // If a third column has the individual amount, that column is the rival.
+  // If a third column has the individual amount, the conflict is with that column, so this question does not apply.
   if (corrected.listSources(first.name).some((source) => source.column.header !== column.header)) return [];
   const { header } = column;
   const byNetwork = (name: string) => `${name} / out-of-network ${name}`;

@@ -119,5 +119,5 @@ export const phrases: readonly (readonly [written: RegExp, word: string])[] = [
   [/\bt (\d)\b/g, 'tier $1'],
 ];
 
-/** These occur only in `phrases`. */
+/** Words that occur only in `phrases`. */
 export const phraseWords = 'pocket patient non net ray after pay';

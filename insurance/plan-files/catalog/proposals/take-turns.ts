@@ -8,7 +8,10 @@ import { quote } from './phrasing.ts';
 const listChanged = ({ corrections }: Answer): string[] =>
   corrections.flatMap(({ header, value }) => (value === undefined ? header : []));
 
-/** Earlier questions go first. The others stay in view, because the command may go on without any answer. */
+/**
+ * For each column, keeps the answers that change it only in the first such question. Later questions are still shown,
+ * because a command-line import may proceed without any answer.
+ */
 export function takeTurns(questions: readonly Question[]): Question[] {
   const taken = new Set<string>();
   return questions.map((question) => {

@@ -1,4 +1,4 @@
-/** Recognizes tables of plans that do not have one row for each. */
+/** Recognizes tables that cannot be imported because they do not have one row per plan. */
 import { textOf } from '../../../sheets/row.ts';
 import type { Table } from '../../../sheets/table.ts';
 import type { CorrectedSheet } from '../corrected-sheet.ts';

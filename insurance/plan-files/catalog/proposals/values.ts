@@ -1,4 +1,4 @@
-/** Judges a column by all of its values. */
+/** Statistics over a column's cells, for guessing what the column means. */
 import { american, type Notation } from '../../../sheets/notation.ts';
 import { type Cell, isMarked, type Parse, textOf } from '../../../sheets/row.ts';
 import { isEmpty, isFault, readCell } from '../cells.ts';
@@ -22,7 +22,10 @@ export function measure(column: SheetColumn, test: (text: string, cell: Cell) =>
   return all === 0 ? 0 : passed / all;
 }
 
-/** Until the meanings are known, an unrelated column, such as one with `1,2`, can distort a sheet's notation. */
+/**
+ * Whether a cell parses in the sheet's notation or in US notation. Both are tried because, until the columns are
+ * mapped, an unrelated column, such as one with `1,2`, can distort the inferred notation.
+ */
 export function isReadable(cell: Cell, parse: Parse<unknown>, notation: Notation): boolean {
   // A footnote mark does not change what its column means.
   const unmarked = isMarked(cell) ? textOf(cell) : cell;
@@ -35,9 +38,9 @@ export const measureReadable = (column: SheetColumn, parse: Parse<unknown>, nota
 /** `NC` is "not covered" in one sheet, and "no charge" in another. */
 export const isAmbiguousAbbreviation = (text: string): boolean => /^n[/.]?c\.?$/i.test(text);
 
-/** With a fitting header, this share of readable cells is enough. The others are reported. */
+/** The fraction of cells that must fit a meaning if the header suggests it, too. Unreadable cells are reported. */
 export const most = 0.5;
-/** Without a fitting header, it takes this share. */
+/** The fraction of cells that must fit a meaning if the header gives no hint. */
 export const nearlyAll = 0.9;
 
 /** Whether a text has a word, as opposed to a number, a price, or a date. */

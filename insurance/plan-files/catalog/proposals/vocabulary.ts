@@ -4,10 +4,10 @@
  */
 import { namedServices } from '../../../rules/care/service-words.ts';
 
-/** Commas separate the phrases, of which earlier ones are surer. Spaces separate the optional words. */
+/** Commas separate the phrases, and an earlier phrase is a more confident match. Spaces separate the optional words. */
 export type Entry = readonly [name: string, phrases: string, optional?: string];
 
-/** Any header may have these. */
+/** Optional words in any header. */
 export const fillers = 'plan the of for and or to per';
 
 export const fields: readonly Entry[] = [
@@ -46,11 +46,11 @@ export const amounts: readonly Entry[] = [
   ['outOfPocketLimit', 'oop', 'max drug'],
 ];
 
-/** Any header of an amount may have these. */
+/** Optional words in the header of a deductible or an out-of-pocket maximum. */
 export const amountWords =
   'in out network individual person member only family annual calendar year policy medical health combined total amount dollar standard tier 1';
 
-/** Any header of a price may have these. */
+/** Optional words in the header of a price. */
 export const priceWords =
   'in out network copay coinsurance cost share sharing amount dollar percent member plan-pays after-deductible no-deductible visit care service benefit coverage covered standard text';
 
@@ -70,7 +70,7 @@ const medicalServices: readonly Entry[] = [
     'nonpreferred brand, nonpreferred drug, nonpreferred tier',
     `${drugWords} name`,
   ],
-  // The abbreviation `spec` stands for both words.
+  // "specialist drug" is listed because `spec` is expanded to "specialist," even where it means "specialty."
   ['specialty-drugs', 'specialty drug, specialist drug, specialty tier', drugWords],
   [
     'preventive-care',
@@ -111,7 +111,7 @@ export const services: readonly Entry[] = [
   ...namedServices.map(({ code, name }): Entry => [code, `${name.replaceAll(',', '')}, ${code}`]),
 ];
 
-/** In a sheet of dental plans, these replace the medical services: its "office visit" is no primary care. */
+/** Replaces the medical services in a sheet of dental plans, where "office visit" does not mean primary care. */
 export const dentalServices: readonly Entry[] = [
   [
     'routine-dental-adult',
@@ -131,5 +131,5 @@ export const dentalServices: readonly Entry[] = [
   ['orthodontia-child', 'orthodontia, ortho', 'child class type iv 4 d'],
 ];
 
-/** These count only in a sheet of vision plans. */
+/** Services that are matched only in a sheet of vision plans. */
 export const visionServices: readonly Entry[] = [['eye-exam-adult', 'exam', 'routine comprehensive']];

@@ -8,7 +8,7 @@ import { findAnswered, replaceValues } from './answers.ts';
 import { listNames, quote } from './phrasing.ts';
 import { isAmbiguousAbbreviation } from './values.ts';
 
-/** An answer corrects each value by itself. Further ones are asked about afterward. */
+/** An answer needs one correction for each distinct cell text. Texts beyond this limit get a later question. */
 const maxCorrectedValues = 50;
 
 export const askAboutWording = (corrected: CorrectedSheet, source: Source): Question[] => [

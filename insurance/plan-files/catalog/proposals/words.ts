@@ -5,9 +5,9 @@ import { amounts, amountWords, dentalServices, fields, fillers, priceWords, serv
 
 export type Words = readonly string[];
 
-/** A longer cell is a remark. */
+/** A longer cell is prose, not a header. */
 const maxHeaderLength = 120;
-/** Among shorter words, one letter often makes another word. */
+/** Typos are corrected only in words this long. In a shorter word, one changed letter often makes another word. */
 const minTypoLength = 8;
 
 function split(text: string): string[] {
@@ -48,7 +48,7 @@ function correctTypo(word: string): string | undefined {
 
 /** Splits `planid` or `oopmax`, if it consists of known words alone. */
 function unglue(word: string): Words | undefined {
-  // For each position, the fewest words that reach it.
+  // `beginnings[n]` is the shortest list of known words that spells the first n letters.
   const beginnings: (Words | undefined)[] = [[]];
   for (let end = 2; end <= word.length; end++) {
     for (let start = 0; start <= end - 2; start++) {
@@ -59,7 +59,7 @@ function unglue(word: string): Words | undefined {
     }
   }
   const words = beginnings[word.length];
-  // The endings of `planer` and `coded` are not the emergency room.
+  // `er` and `ed` abbreviate "emergency," but in `planer` and `coded`, they are only suffixes.
   return ['er', 'ed'].includes(words?.at(-1) ?? '') ? undefined : words;
 }
 
@@ -74,6 +74,6 @@ export function toWords(header: string): Words {
   return text.split(' ').filter(Boolean);
 }
 
-/** @param wanted separated by spaces */
+/** @param wanted words separated by spaces */
 export const hasAny = (words: Words, wanted: string): boolean =>
   wanted.split(' ').some((word) => words.includes(word));
