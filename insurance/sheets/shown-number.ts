@@ -35,7 +35,7 @@ export function showNumber(value: number, pattern: string, date1904: boolean): C
   if (isCode && !digits.includes('.') && Number(shown.replace(/\D/g, '')) === value) return number(shown);
   const meant = isPercentFormat(pattern) && after.includes('%') ? value * 100 : value;
   const sign = /[-(]/.test(before) ? -1 : 1;
-  if (/\d/.test(after) || !isRounded(meant * sign, digits)) return fault(shown);
+  if (/\d/.test(after) || !isEqualWhenRounded(meant * sign, digits)) return fault(shown);
   const unit = (before + after).replace(/[-()\s]/g, '');
   return number(/^%?$/.test(unit) ? write(meant) + unit : before + write(Math.abs(meant)) + after);
 }
@@ -50,7 +50,7 @@ function write(value: number): string {
 }
 
 /** Whether the displayed `digits` equal `value`, apart from rounding. */
-function isRounded(value: number, digits: string): boolean {
+function isEqualWhenRounded(value: number, digits: string): boolean {
   const [, decimals = '', exponent = '0'] = /(?:\.(\d*))?(?:E([+-]\d+))?$/.exec(digits) ?? [];
   const half = 0.5 * 10 ** (Number(exponent) - decimals.length);
   return Math.abs(Number(digits.replaceAll(',', '')) - value) <= half * 1.000001;

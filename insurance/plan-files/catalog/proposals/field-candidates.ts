@@ -9,7 +9,7 @@ import { isWording, listTexts, measure, measureReadable, most, nearlyAll } from 
 import { hasAny } from './words.ts';
 
 /** Values that show what a column is, even under a header such as `coverage` or `tier`. */
-const tellingValues = {
+const distinctiveValues = {
   planType:
     /^(?:(?:local|regional|dental|vision) )?(?:(?:d?[hpe][mp]o|pos|q?hdhp|cdhp|hsa|p?ffs|indemnity)[-/ ]{0,3}){1,3}$/i,
   metalLevel: /^(?:(?:expanded )?bronze|silver|gold|platinum|catastrophic)$/i,
@@ -39,7 +39,7 @@ function matchValues(column: WordedColumn, byHeader: readonly Match[]): Match[] 
     column.words,
     'type network coverage product design kind category metal level tier',
   );
-  return Object.entries(tellingValues).flatMap(([name, pattern]) => {
+  return Object.entries(distinctiveValues).flatMap(([name, pattern]) => {
     if (measure(column, (text) => pattern.test(text)) < (isHinted ? most : nearlyAll)) return [];
     if (byHeader.some((each) => each.name === name)) return { name, rank: -2 };
     return { name, rank: isHinted ? -1 : weaker };

@@ -47,7 +47,7 @@ function correctTypo(word: string): string | undefined {
 }
 
 /** Splits `planid` or `oopmax`, if it consists of known words alone. */
-function unglue(word: string): Words | undefined {
+function splitCompound(word: string): Words | undefined {
   // `beginnings[n]` is the shortest list of known words that spells the first n letters.
   const beginnings: (Words | undefined)[] = [[]];
   for (let end = 2; end <= word.length; end++) {
@@ -67,7 +67,7 @@ function unglue(word: string): Words | undefined {
 export function toWords(header: string): Words {
   if (header.length > maxHeaderLength) return [];
   let text = split(header)
-    .flatMap((word) => findKnown(word) ?? unglue(word) ?? correctTypo(word) ?? word)
+    .flatMap((word) => findKnown(word) ?? splitCompound(word) ?? correctTypo(word) ?? word)
     .map((word) => spellings.get(word) ?? word)
     .join(' ');
   for (const [written, word] of phrases) text = text.replace(written, word);
