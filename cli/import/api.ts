@@ -16,7 +16,7 @@ export interface Api {
   readonly renewable: boolean;
 }
 
-/** The token does not permit a request. Unlike an outage, that does not pass. */
+/** The token does not permit a request. Unlike an outage, waiting does not fix that. */
 export class DeniedError extends ExplainedError {}
 
 export const isDenied = ({ status }: Pick<Response, 'status'>): boolean => status === 401 || status === 403;
@@ -33,7 +33,7 @@ export async function toRefusal(
 function open(api: Api): Planbase {
   const url = withScheme(api.url);
   try {
-    // Drug lists take minutes on a slow line.
+    // The timeouts are long, because drug lists take minutes on a slow connection.
     return connect({
       url,
       auth: askEachTime((refused) => api.newToken(refused)),
@@ -79,7 +79,7 @@ export async function get(
   throw await toRefusal(api, path, response);
 }
 
-/** Sends a request, again during short outages. Throws an ExplainedError if nothing responds. */
+/** Sends a request, and retries during short outages. Throws an ExplainedError if nothing responds. */
 export async function send(
   api: Api,
   method: string,
@@ -96,7 +96,7 @@ export async function send(
     return response;
   } catch (error) {
     if (!(error instanceof PlanbaseError) || error.status < 400) throwExplained(api, error);
-    // The detail says that the write may have been stored.
+    // Turn the error back into a response, whose `detail` says that the write may have been stored.
     return Response.json({ ...error.problem, detail: error.message }, { status: error.status });
   }
 }

@@ -21,18 +21,18 @@ export async function isUndone(
 ): Promise<boolean | undefined> {
   if (id === undefined) return false;
   const response = await ask(api, '/v1/change-sets', signal, withoutChangeSets);
-  // An undo begins with the newest write, so the store shows even without the history that there was none.
+  // The history is unavailable. But an undo begins with the newest write, so if that is current, there was no undo.
   if (response === undefined) return newest && (await isCurrent(api, newest, signal)) ? false : undefined;
   if (!response.ok) return false;
   const { items, isComplete } = (await response.json()) as components['schemas']['ChangeSets'];
   if (items.some(({ changeSet }) => isUndoOf(changeSet, id))) return true;
-  // The list has only the newest, and an undo is newer than its change set.
+  // The list may have only the newest change sets. If it includes the import, it would include a later undo, too.
   return isComplete || items.some(({ changeSet }) => changeSet === id) ? false : undefined;
 }
 
 /**
- * Whether the history may have lost all writes of an interrupted import. If that went on in the same change set, it
- * would seem to have begun after the loss, and its undo would pass for a complete one.
+ * Whether the history may have lost all writes of an interrupted import. If the import resumed in the same change set,
+ * it would seem to have begun after the loss, and its undo would pass for a complete one.
  */
 export async function isForgotten(
   api: Api,
@@ -43,7 +43,7 @@ export async function isForgotten(
   const response = await ask(api, '/v1/change-sets?hasGap=true', signal);
   if (response === undefined) return false;
   const { items, gapAt } = (await response.json()) as components['schemas']['ChangeSets'];
-  // Revisions count microseconds.
+  // A revision is a time in microseconds.
   const isBeforeGap = gapAt !== undefined && (newest?.revision ?? 0) <= Date.parse(gapAt) * 1_000;
   return isBeforeGap && !items.some(({ changeSet }) => changeSet === id);
 }

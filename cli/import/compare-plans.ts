@@ -15,7 +15,7 @@ interface Comparison {
   readonly kind: keyof typeof none;
   readonly text: string;
   readonly changes?: readonly ChangeLine[];
-  /** What would not be as the file says. */
+  /** The ways in which the stored plan would still differ from the file. */
   readonly notes?: readonly string[];
 }
 
@@ -73,7 +73,9 @@ const toInvalid = (message: string): Comparison => ({
   text: message.charAt(0).toLowerCase() + message.slice(1),
 });
 
-/** Compares lines, which replace whole plans unless they name another revision. */
+/**
+ * Compares JSON lines with the store. A line replaces the whole plan, unless it names a revision that is not current.
+ */
 export async function* compareLines(
   lines: AsyncIterable<FileLine>,
   stored: ExportedPlans,
@@ -108,7 +110,7 @@ export async function* compareLines(
     if (owners.assign(objectId, objects) === undefined) yield result;
     else waiting.push({ objectId, objects, place: nameLine(written), result });
   }
-  // The import sends such lines again, too: other lines may have freed their objects.
+  // Like a real import, retry the lines whose objects belonged to other plans: later lines may have freed them.
   for (const { objectId } of waiting) owners.assign(objectId, []);
   for (const { objectId, objects, place, result } of waiting) {
     const clash = owners.assign(objectId, objects);

@@ -1,4 +1,4 @@
-/** The review of a catalog's columns in the terminal. */
+/** Lets the user review in the terminal how the columns of a catalog (a table with one row per plan) are read. */
 import {
   addSaved,
   type Correction,
@@ -129,7 +129,7 @@ function describeReview(review: CatalogReview): string[] {
     ...describeColumns({ ...review, columns: columns.map(markUnreadable) }, describeMeaning),
     ...(columns.some(isProposed) ? ['  * Proposed'] : []),
     `It has ${count(rowCount, 'row')}.${firstId === undefined ? '' : ` The first plan's ID is ${explainId(firstId)}.`}`,
-    // An import that goes on names its defaults by itself.
+    // Once the columns are confirmed, the import itself prints the defaults.
     ...(defaults.length > 0 && !isConfirmed ? [`Defaults: ${defaults.join(', ')}.`] : []),
     ...warnings,
     ...listRemedies(review, false),
@@ -148,7 +148,7 @@ function describeQuestion({ text, headers, answers, defaultFor, isOptional }: Qu
 
 function toFlag({ header, value, meaning }: Correction): string {
   if (header === defaultHeader) return `--default ${quote(`${value}=${meaning}`)}`;
-  // A space matches a header's line break, and can be pasted.
+  // Print a header's line breaks as spaces. The flag still matches, and can be pasted into a shell.
   const name = header.replaceAll(/\s+/g, ' ');
   if (value !== undefined) return `--value ${quote(`${name}:${value}=${meaning}`)}`;
   return meaning === ignore ? `--ignore ${quote(name)}` : `--column ${quote(`${name}=${meaning}`)}`;

@@ -10,12 +10,15 @@ import type { ProgressBar } from '../../src/commands/progress-bar.ts';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 import { type Api, toSend } from './api.ts';
 
-/** Sends the market declarations of an import. */
+/**
+ * Sends an import's market declarations: facts about a state and year, such as which plans decide its tax credit. An
+ * import withdraws (clears) them before it changes plans, and declares them again at its end.
+ */
 export class Declarer {
   readonly #api: Api;
   readonly #signal: AbortSignal;
   readonly #bar: ProgressBar;
-  /** The names of the markets that are not declared again yet, by path. */
+  /** The names of the markets whose benchmark plans were withdrawn and not yet declared again, by API path. */
   readonly #withdrawn = new Map<string, string>();
   readonly #pending: Declaration[] = [];
   #isSupported = true;
@@ -40,7 +43,10 @@ export class Declarer {
     this.#pending.push(declaration);
   }
 
-  /** @param refused see `settle` */
+  /**
+   * @param refused the IDs of the plans that the API has refused; `unknown` if there are some, but their IDs are not
+   *   known
+   */
   async declareAll(refused: readonly string[] | 'unknown'): Promise<void> {
     for (const declaration of this.#pending.map((each) => settle(each, refused))) {
       if (!(await this.#send(declaration))) continue;
@@ -71,7 +77,8 @@ export class Declarer {
 
   /** Throws unless the import can do without a declaration that was refused. */
   #excuse({ market, body }: Declaration, { status, message }: ResponseError): void {
-    // Who may not write to a market cannot change its plans either, and learns that from each of them.
+    // Ignore a refused withdrawal of sources. A caller who may not write to the market cannot change its plans either,
+    // and gets an error for each plan.
     if (body.sources?.length === 0 && [400, 401, 403].includes(status)) return;
     if (body.sources !== undefined && [413, 422].includes(status)) {
       this.#takesSources = status === 413;
@@ -82,7 +89,7 @@ export class Declarer {
       );
       return;
     }
-    // Once the API has taken a declaration, a 404 comes from a proxy that has lost it.
+    // A 404 means that the API is too old for declarations. But if it has accepted one before, the 404 is a proxy's.
     if (status !== 404 || this.token !== undefined) {
       throw new ExplainedError(
         `The market ${market.state} ${market.planYear} could not be declared: ${message}`,

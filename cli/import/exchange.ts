@@ -15,16 +15,16 @@ export type Send = (texts: readonly string[]) => Promise<readonly Answer[]>;
 
 type Wish = ReturnType<typeof toWish>;
 
-/** The API names no more objects that are in use. */
+/** The API lists at most this many conflicting objects in one error. */
 const maxNamed = 100;
 
 /**
  * Writes the lines whose objects belonged to other plans when they were sent. In the end the store must be as the file
  * says, but an objectId can only be in one plan at a time.
  *
- * An object that a later line has removed from its plan is free now, so such lines are sent again as long as that helps.
- * Plans that exchange objects would wait for each other for ever. They are written twice: first with new ids for what
- * they need, which frees what they give, and then as in the file.
+ * An object that a later line has removed from its plan is free now, so such lines are sent again as long as that
+ * helps. Plans that exchange objects would wait for each other forever. They are written twice: first with temporary
+ * IDs for the objects that they take, which frees the objects that they give up, and then as in the file.
  *
  * @returns the answers to all of these lines, by line number
  */
@@ -40,7 +40,7 @@ export async function resolveExchanges(
     waiting = waiting.flatMap((line, index) => {
       const answer = found[index];
       if (answer !== undefined) answers.set(line.line, answer);
-      // The answer has the line's number among those that were sent again.
+      // Keep the line number in the file, because `answer.line` counts only the lines that were resent.
       const next = { ...line, ...answer, line: line.line };
       return needsObjects(next) ? [next] : [];
     });
@@ -64,16 +64,16 @@ function needsObjects({ outcome, problem, text }: FailedLine): boolean {
   return outcome === undefined && text !== undefined && problem?.type === 'urn:planbase:problem:object-owned';
 }
 
-/** Returns what a refused line needs of other plans. */
+/** Parses a refused line, and finds which of its objects belong to other plans. */
 function toWish(failed: FailedLine) {
   const { plan, revision } = parsePlan(failed.text ?? '');
   const errors = failed.problem?.errors ?? [];
   const needs = errors.map(({ pointer, owner }) => [readId(plan, pointer), owner] as const);
-  // `needs`: objects → the plans that have them; undefined if the caller may not know.
+  // `needs` maps each object's ID to the plan that owns it, or to undefined if the API does not disclose the owner.
   return { failed, plan, revision, ids: listIds(plan), needs: new Map(needs) };
 }
 
-/** Returns the plans that get all they need from each other. */
+/** Returns the plans whose needed objects are all given up by other plans in the result. */
 function findExchanges(wishes: readonly Wish[]): readonly Wish[] {
   const byPlan = new Map(wishes.map((wish) => [wish.plan.objectId, wish]));
   const takers = new Map<string, number>();
@@ -107,7 +107,7 @@ function toText(plan: Plan, revision: number | undefined): string {
   return JSON.stringify(revision === undefined ? plan : { revision, plan });
 }
 
-/** Returns the objectId at a JSON pointer. No name on the way to one is escaped. */
+/** Returns the objectId at a JSON pointer. Such pointers never contain escapes, so none are decoded. */
 function readId(plan: Plan, pointer: string): string {
   const steps = pointer.split('/').slice(1);
   return String(

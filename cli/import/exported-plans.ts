@@ -24,18 +24,21 @@ interface Stored {
   isFound: boolean;
 }
 
-/** The plans of an API, of which it keeps little more than hashes. Reads those of a state and year when one is needed. */
+/** Keeps a hash and a summary of each stored plan. Downloads the plans of a state and year when first needed. */
 export class ExportedPlans implements StoredPlans {
   readonly #api: Api;
   readonly #signal: AbortSignal;
   readonly #org: string | undefined;
   readonly #downloads: PlanDownloads;
   readonly #plans = new Map<string, Stored>();
-  /** The series of the file's plans, each with a selection that has all of it. */
+  /**
+   * For each series in the file, an export filter that covers it. A series is the plans with the same organization,
+   * year, state, insurer, and source.
+   */
   readonly #series = new Map<string, Selection>();
 
   readonly revisions = new Revisions(async (path, changeToken) => {
-    // With 400, no plan can have such an id: the import will say so.
+    // A 400 means that the ID is invalid. The import reports that later.
     const response =
       changeToken === undefined
         ? await get(this.#api, path, this.#signal, [400, 404])
@@ -101,7 +104,7 @@ export class ExportedPlans implements StoredPlans {
       market,
     );
     if (response.ok) return (await response.json()) as Schemas['MarketDeclaration'];
-    // With 400, no market can have such a name.
+    // A 400 means that the market's name is invalid, so it has no declaration.
     if (response.status === 400 || response.status === 404) return {};
     if (isDenied(response)) return undefined;
     throw await toRefusal(this.#api, toMarketPath(market), response);
@@ -143,7 +146,7 @@ export class ExportedPlans implements StoredPlans {
   #add({ plan, revision = 0, line }: ExportedPlan): void {
     this.#plans.set(plan.objectId, {
       revision,
-      // An export has each plan in its canonical form.
+      // The line is `{"revision":…,"plan":{…}}`, with the plan in canonical JSON, so its bytes can be hashed directly.
       hash: Bun.hash(line.subarray(line.indexOf(openingBrace, 1), -1)),
       series: nameSeries(plan),
       summary: plan._org === this.#org ? summarize(plan) : undefined,
@@ -165,6 +168,6 @@ function summarize({
   offeredTo,
   attributes,
 }: Plan): StoredPlan {
-  // Absent properties are undefined here, which readers treat alike.
+  // The cast only allows optional properties to be undefined, which callers treat as absent.
   return { objectId, planYear, state, market, metalLevel, offeredTo, attributes } as StoredPlan;
 }

@@ -18,12 +18,12 @@ export class Failures {
   reasons: string[] = [];
   bytes: number;
   readonly #isTable: boolean;
-  /** Where the file has the failed plans, by their numbers. `replace` needs that to word their reasons again. */
+  /** The position of each failed plan in the input file, by its number. `replace` needs it to rebuild the messages. */
   readonly #places = new Map<number, Omit<FileLine, 'end'>>();
 
   /**
    * @param bytes size of the part to keep when an import resumes; the rest will be written again
-   * @param isTable whether the lines are plans of a table, whose reader has never seen a line of JSON
+   * @param isTable whether the lines are plans of a table, so that messages must name the plan instead of a line
    */
   constructor(path: string, bytes: number, isTable = false) {
     this.path = placeReport(path);
@@ -56,13 +56,13 @@ export class Failures {
   /** Reads all failed lines, unless they are too many to be held in memory. */
   read(): readonly FailedLine[] {
     if (this.bytes === 0 || this.bytes > maxReadBytes) return [];
-    // Only `add` writes this file.
+    // The cast is safe, because only this class writes the file.
     return readFileSync(this.path, 'utf8')
       .split('\n')
       .flatMap((line) => (line === '' ? [] : [JSON.parse(line) as FailedLine]));
   }
 
-  /** Returns the lines that may be sent again one by one. Variants of a table that have failed together may not. */
+  /** Returns the lines that may be resent one by one, which excludes a table's plans with several failed variants. */
   listSeparate(failed: readonly FailedLine[]): readonly FailedLine[] {
     if (!this.#isTable) return failed;
     const plans = groupBy(failed, ({ text }) => text && listVariantIds(readId(text)).join());

@@ -12,7 +12,7 @@ import { placeReport } from './report-path.ts';
 
 const maxPlans = findMaxPrinted(20);
 const maxFindingsOfPlan = findMaxPrinted(5);
-/** In characters. */
+/** The number of characters to buffer before writing to the file. */
 const maxUnwritten = 500_000;
 
 /** Lists the findings of the checks by plan: some on the screen, the illegal ones first, and all in a file if they don't fit. */
@@ -22,7 +22,7 @@ export class FindingList {
   readonly #shown: Record<Finding['severity'], string[][]> = { illegal: [], unusual: [] };
   readonly #counts = { illegal: 0, unusual: 0 };
   #isCut = false;
-  /** Lines for the file, which may never be needed. */
+  /** Buffered lines for the file, which is only written if the findings do not fit on the screen. */
   #unwritten = '';
   #failure: string | undefined;
 
@@ -78,7 +78,7 @@ export class FindingList {
     this.#unwritten = '';
   }
 
-  /** A warning must not fail the command. */
+  /** Runs a file operation and records its error. Findings are only warnings, so they must not fail the command. */
   #change(changeFile: () => void): void {
     try {
       changeFile();

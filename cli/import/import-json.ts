@@ -31,7 +31,7 @@ export async function importJson(paths: readonly string[], options: ImportOption
   const plans = new PlanFile(openSource(path), 0, maxLineBytes);
   let code = 0;
   if (out === undefined) {
-    // Loads the validators, which would delay every command.
+    // Imported lazily, because loading the validators would slow the start of every command.
     const { compareLines, printComparisons } = await import('./compare-plans.ts');
     const stored = new ExportedPlans(api, signal);
     const checks = new PlanChecks(path);
@@ -63,7 +63,10 @@ async function send(paths: readonly string[], options: ImportOptions): Promise<n
   }
 }
 
-/** Reads the whole file first, because a resumed import skips its beginning. */
+/**
+ * Returns the file's market declarations, and whether all its plans are already stored. This takes a separate pass,
+ * because a resumed import skips the beginning of the file.
+ */
 async function readMarkets(
   path: string | undefined,
   { api, signal }: ImportOptions,

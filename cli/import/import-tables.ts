@@ -61,14 +61,16 @@ export async function importTables(
     const toCommit = isTable ? writer.gather(fitted) : fitted;
     if (out !== undefined) await writeLines(toLines(takeDecisions(steps)), out, signal);
     else if (options.dryRun) {
-      // Loads the validators, which would delay every command.
+      // Imported lazily, because loading the validators would slow the start of every command.
       const { compareSteps, printComparisons } = await import('./compare-plans.ts');
       const { previewRefusals } = await import('./preview-refusals.ts');
       const accepted = isTable ? previewRefusals(toCommit, writer) : steps;
       const compared = compareSteps(previewCredits(accepted, toSend(api, signal)), options.onUnwritten);
       code = await unlessAborted(signal, printComparisons(compared, stored));
     } else {
-      // A position of 1.1.0 counts a table's plans in another order. With rules, none that differs is ever skipped.
+      // An import resumes only if `conversion` is unchanged. 1.1.0 counted a table's plans in another order, so `order`
+      // invalidates its saved positions. With `rules` (--replace), that is not needed, because a plan that differs from
+      // the store is never skipped.
       const order = isTable ? 'variants last' : undefined;
       const conversion = JSON.stringify([
         org,

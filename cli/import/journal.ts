@@ -27,7 +27,7 @@ export const beginning: Position = { offset: 0, lines: 0, failedBytes: 0, outcom
 /**
  * Saves the position of an import, so that it can resume if neither its files nor their conversion have changed.
  *
- * @param conversion what the plans of a table depend on besides the files
+ * @param conversion the serialized options that affect how a table is converted to plans
  */
 export function openJournal(
   instance: Instance,
@@ -72,7 +72,7 @@ export function findNewest({ newest }: Position, answer: Answer): Position['newe
  */
 export async function confirmPosition(position: Position, api: Api, signal: AbortSignal): Promise<Position> {
   const { newest, outcomes } = position;
-  // The answer to a deletion has no revision, so it may be newer than `newest`.
+  // A deletion's result has no revision, so the deletion may be newer than `newest`, and cannot be confirmed.
   if (newest === undefined || outcomes['deleted'] !== undefined) return beginning;
   return (await isCurrentOrAncestor(api, newest, signal)) ? position : beginning;
 }
@@ -84,7 +84,7 @@ function identify(path: string): readonly unknown[] {
 
 function read(file: string, identity: string): Position {
   try {
-    // Only `save` writes this file.
+    // The cast is safe, because only `save` writes this file.
     const found = JSON.parse(readFileSync(file, 'utf8')) as { identity: string; position: Position };
     return found.identity === identity ? found.position : beginning;
   } catch {

@@ -10,7 +10,7 @@ import { toText } from './plan-text.ts';
 import { type Answer, endLine, type ImportLine, maxLineBytes } from './sender.ts';
 
 /**
- * Yields the plans to write as lines for the API. Those that are known to be stored come with their answer instead.
+ * Yields the plans to write as lines for the API. A plan that is already stored gets a ready `answer` instead.
  *
  * @param offset the number of decisions that were carried out before an interruption
  * @param writeApart may carry out a decision itself, and return the answer
@@ -37,7 +37,7 @@ export async function* toLines(
     if (kind === 'unchanged' && revision !== undefined) {
       const answer = { objectId, status: 200, etag: `"${revision}"`, outcome: kind };
       yield { number: end, bytes: undefined, end, answer };
-      // Nothing else waits here, so Ctrl-C and the progress bar would not get a turn.
+      // Yield to the event loop, or Ctrl-C and the progress bar would be blocked.
       await setImmediate();
       continue;
     }
@@ -47,7 +47,8 @@ export async function* toLines(
 
 function toBytes({ objectId, plan, revision, marks }: Decision): Uint8Array {
   if (plan === undefined) return Buffer.from(JSON.stringify({ revision, marks, delete: objectId }));
-  // Marks need a revision. A decision lacks one only if stored plans are kept, which is what 0 asks for.
+  // A line with `marks` (labels for the new revision) must name a revision. A decision lacks one only if the import
+  // does not replace stored plans, and revision 0 means just that: create only.
   const head = JSON.stringify({ revision: revision ?? 0, marks }).slice(0, -1);
   const text = (revision ?? marks) === undefined ? toText(plan) : `${head},"plan":${toText(plan)}}`;
   return Buffer.from(text);

@@ -5,7 +5,7 @@ import { newId } from '../../src/client/change-sets/names.ts';
 
 export const withoutMarks = ({ marks: _, ...decision }: Decision): Decision => decision;
 
-/** Passes steps on, with the marks of decisions only if the API takes them. */
+/** Passes steps on, but removes their `marks` (labels stored with a revision) if the API is too old for them. */
 export async function* fitMarks(steps: AsyncIterable<Step>, send: Send): AsyncGenerator<Step> {
   let areTaken: boolean | undefined;
   for await (const step of steps) {
@@ -15,7 +15,7 @@ export async function* fitMarks(steps: AsyncIterable<Step>, send: Send): AsyncGe
   }
 }
 
-/** Asks with a dry run, which needs neither the history nor the right to read. */
+/** Whether the API supports `marks`. Probes with a dry run, which needs neither the history nor read access. */
 async function takesMarks(send: Send): Promise<boolean> {
   const objectId = newId();
   const writes = [{ action: 'delete', objectId, revision: 1, marks: ['clean'] }];

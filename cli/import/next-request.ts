@@ -2,9 +2,9 @@ import type { Line } from '../../src/lib/json/lines.ts';
 
 /** nginx refuses a body of more than 1 MiB by default. */
 export const usualRequestBytes = 1_000_000;
-/** This much fits into the buffers that Linux gives a new connection. */
+/** The request size after a stall. It fits into the socket buffers that Linux gives a new connection. */
 export const smallRequestBytes = 32_000;
-/** As many as the API reads before it responds. */
+/** The number of lines that the API reads ahead before it responds. */
 export const maxRequestLines = 1_000;
 
 /**

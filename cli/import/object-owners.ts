@@ -1,11 +1,11 @@
-/** 53 bits, because a country's file has millions of IDs. */
+/** Hashes an ID to a 53-bit number to save memory, because a nationwide file has millions of IDs. */
 const hash = (id: string): number => Number(BigInt(Bun.hash(id)) >> 11n);
 
 interface Version {
   readonly objectId: string;
 }
 
-/** Knows which plan of a file has each object, as the store will after the lines so far. */
+/** Tracks which plan would own each `objectId` in the store after the lines read so far. */
 export class ObjectOwners {
   readonly #newest = new Map<string, Version>();
   readonly #owners = new Map<number, Version>();

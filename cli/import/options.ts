@@ -4,7 +4,7 @@ import type { Api } from './api.ts';
 import type { CommandChoices } from './confirm-columns.ts';
 import type { SearchProgress } from './search-progress.ts';
 
-/** How to read files. */
+/** The options for reading input files, which `import` and `publish` share. */
 export interface Reading {
   readonly signal: AbortSignal;
   readonly states?: ReadonlySet<string> | undefined;
@@ -24,16 +24,16 @@ export interface ImportOptions extends Reading {
   readonly api: Api;
   /** The change set of the command, which may import several sets of files. An import that resumes restores its ID. */
   readonly change: { id: string };
-  /** Follows the stored plans. Without it, nothing asks how far search is. */
+  /** Tracks how many of the stored plans are searchable. Without it, the import does not check. */
   readonly search?: SearchProgress | undefined;
-  /** Learns each plan that a dry run would have stored. */
+  /** Called with each plan that a dry run would have stored. */
   readonly onUnwritten?: ((plan: Plan) => void) | undefined;
-  /** The `import` command line for the same files, if another command is running. Advice on its options needs it. */
+  /** The equivalent `import` command line, if another command runs the import. Messages use it to suggest flags. */
   readonly importCommand?: string | undefined;
   readonly org?: string | undefined;
-  /** An absolute path. */
+  /** The absolute path of an NDJSON file to write instead of importing. */
   readonly out?: string | undefined;
-  /** What was said about a catalog's columns. Without it, none are proposed. */
+  /** The user's choices for the columns of a table with one row per plan. Without them, no meanings are proposed. */
   readonly columns?: CommandChoices | undefined;
   readonly dryRun?: boolean;
   readonly replace?: boolean;

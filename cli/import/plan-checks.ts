@@ -26,9 +26,9 @@ interface Waiting {
 }
 
 const usualLimits = {
-  /** Enough for the federal files in any order. */
+  /** The memory limit for plans that wait for more variants. It is enough for the federal files in any order. */
   waitingBytes: 64 * 1_048_576,
-  /** For how many plans the API is asked for the variants that the files lack. */
+  /** The maximum number of plans whose missing variants are fetched from the API. */
   lookups: 1_000,
 };
 
@@ -94,7 +94,9 @@ export class PlanChecks {
     this.#doubts?.delete(objectId);
   }
 
-  /** Notes that the API has not taken a plan that was added. Its stored version then counts, if it still waits. */
+  /**
+   * Records that the API refused an added plan. If the plan is not checked yet, its stored version is checked instead.
+   */
   refuse(objectId: string): void {
     if (this.#waiting.size > 0) this.#refused.add(objectId);
   }
@@ -114,7 +116,7 @@ export class PlanChecks {
   /**
    * Checks the plans that still lack variants, and prints all findings.
    *
-   * @param store has the variants that stay as they are
+   * @param store the API from which to fetch the variants that the files lack
    */
   async end(store?: { readonly api: Api; readonly signal: AbortSignal }): Promise<void> {
     let { lookups } = this.#limits;
@@ -165,11 +167,11 @@ export class PlanChecks {
   }
 }
 
-/** With an allowance for the objects around the bytes. */
+/** Estimates the memory of a compressed plan, with the overhead of its objects. An uncompressed plan counts as 0. */
 const countBytes = (plan: Plan | Uint8Array | undefined): number =>
   plan instanceof Uint8Array ? plan.length + 512 : 0;
 
-/** Returns undefined if the API does not say, as to a token that may only write. That must not fail an import. */
+/** Fetches stored plans. Returns undefined on any error, such as a write-only token, so that the import goes on. */
 async function readStored(
   ids: readonly string[],
   api: Api,
@@ -177,7 +179,7 @@ async function readStored(
 ): Promise<Plan[] | undefined> {
   const read = async (id: string) => {
     const response = await get(api, toPlanPath(id), signal, [400, 404], { 'cache-control': 'no-cache' });
-    // The API returns a plan.
+    // The contract guarantees that the body is a plan.
     return response.ok ? [(await response.json()) as Plan] : [];
   };
   try {

@@ -5,7 +5,7 @@ import { readManifest } from './read-manifest.ts';
 
 const allPlans: Selection = {};
 
-/** For each export, the API looks at all plans. Files that keep needing others are served faster by one whole export. */
+/** Even a filtered export scans all plans, so after this many it is faster to export everything once. */
 const maxPartialExports = 3;
 
 /** Downloads the plans of an API by state and year, each at most once. It leaves out those created after its first use. */
@@ -17,7 +17,7 @@ export class PlanDownloads {
   /** The IDs of the plans that are not downloaded yet. */
   #remaining: Promise<Set<string>> | undefined;
   #queue: Promise<void> = Promise.resolve();
-  /** What will be needed, so that one export can bring all of it. */
+  /** The states and years that the import expects to need, so that one export can fetch them all. */
   expected: Selection | undefined;
 
   constructor(api: Api, signal: AbortSignal, take: (exported: ExportedPlan) => void) {

@@ -19,7 +19,7 @@ async function tryOut(decision: Decision, writer: TableWriter): Promise<Decision
   const { plan, ...others } = decision;
   if (plan === undefined || !isWritten(decision)) return decision;
   const answer = await writer.write(decision, {});
-  // Lines have no dry run in the API.
+  // `/v1/imports` has no dry run, so a plan that would not go into a transaction is validated locally.
   const problem = answer
     ? answer.problem && explain(answer.problem)
     : readPlanLine(Buffer.from(toText(plan)), true).problem;

@@ -71,7 +71,10 @@ const toFormat = ({ hasRevisions = false, skipsBenefits }: ExportOptions): Expor
 
 const parse = (line: Buffer): Schemas['ExportLine'] => JSON.parse(line.toString());
 
-/** In the canonical form, `creationDate` follows the benefits, and none of the members between identifies a plan. */
+/**
+ * Parses a line without the text from `benefits` up to `creationDate`. Canonical JSON sorts properties by name, and
+ * none in that range is needed to identify a plan.
+ */
 function parseWithoutBenefits(line: Buffer): Schemas['ExportLine'] {
   const from = line.indexOf(',"benefits":[');
   const to = from < 0 ? -1 : line.indexOf(',"creationDate":', from);
@@ -79,7 +82,7 @@ function parseWithoutBenefits(line: Buffer): Schemas['ExportLine'] {
   try {
     return JSON.parse(line.toString('utf8', 0, from) + line.toString('utf8', to));
   } catch {
-    // An extended contract has given one of these names to an inner object.
+    // The cut broke the JSON: in an extended contract, a nested object has `benefits` or `creationDate`, too.
     return parse(line);
   }
 }

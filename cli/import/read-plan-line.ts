@@ -7,7 +7,7 @@ import { maxLineBytes } from './sender.ts';
 /** The default of `BODY_BYTES`. */
 const maxPlanBytes = 1_048_576;
 
-/** Reads a line in place of the API. */
+/** Validates a line locally, with the API's default size limit. */
 export const acceptLine = (bytes: Uint8Array | undefined, isStrict: boolean) =>
   readLine(bytes, maxPlanBytes, isStrict);
 
@@ -16,7 +16,7 @@ export function readPlanLine(bytes: Uint8Array | undefined, isStrict = false) {
   const read = readLine(bytes, maxLineBytes, isStrict);
   if ('refused' in read) return { problem: explain(read.refused.body) };
   const { plan: objectId, base, body, objects } = read.document;
-  // `readLine` has checked it.
+  // The cast is safe, because `readLine` has validated the body.
   return {
     objectId,
     objects,

@@ -5,7 +5,7 @@ import type { Answer } from './sender.ts';
 export const describeRemovedCustom = (plan: string, fields: number): string =>
   toPrintable(`Warning: ${plan} loses ${count(fields, 'custom field')}.`);
 
-/** A line of JSON replaces the whole plan, so only the API knows what it has removed. */
+/** Warns if a line has removed custom fields. A line replaces the whole plan, so only the API can count them. */
 export function warnOfRemovedCustom(
   { objectId = '', removedCustom }: Answer,
   output: { say(text: string): void },

@@ -2,7 +2,10 @@ import { accessSync, constants } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { chooseInstance, makeFolder } from '../../local/instance.ts';
 
-/** Returns `path` for a report about an input. If its folder is read-only, as mounts often are, the instance has it. */
+/**
+ * Returns where to write a report: at `path`, or in the instance's folder if `path` is in a read-only folder, such as
+ * many mounts.
+ */
 export function placeReport(path: string): string {
   try {
     accessSync(dirname(path), constants.W_OK);

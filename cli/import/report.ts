@@ -33,7 +33,7 @@ export class Report {
   readonly #bar: ProgressBar;
   readonly #printsPlanNotes: boolean;
   readonly #options: ReportOptions;
-  /** With --strict, the files are read twice. */
+  /** The messages printed so far, to avoid duplicates: with --strict, the files are read twice. */
   readonly #said = new Set<string>();
   #hasGaps = false;
 
@@ -52,7 +52,7 @@ export class Report {
     return this.#cells.count > 0;
   }
 
-  /** Whether anything is not as the files say. */
+  /** Whether any content of the files could not be imported as written. */
   get hasFaults(): boolean {
     return this.hasCells || this.#hasGaps;
   }

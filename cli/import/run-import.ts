@@ -20,7 +20,8 @@ export const waitOption = {
  * Imports files, and prints what happens. Returns the exit code.
  *
  * @param paths absolute; none for standard input. Reports are written next to the first
- * @param until `stored`, for scripts, says nothing about search. `quotes` ends as early, but shows how far search is
+ * @param until when to return. `stored`, for scripts, returns once the plans are stored. `quotes` also reports the
+ *   progress of indexing, and `search` waits for it to finish
  */
 export async function runImport(
   paths: readonly string[],
@@ -43,7 +44,7 @@ export async function runImport(
   }
 }
 
-/** The plans are already stored, so an API that cannot answer this must not fail the import. */
+/** Whether the API offers quotes. The plans are already stored, so a failed check must not fail the import. */
 async function givesQuotes({ api, signal }: ImportOptions): Promise<boolean> {
   try {
     return await hasInsurance(api, signal);

@@ -1,4 +1,7 @@
-/** Asks whether the store still has a write of an interrupted import. The history also has those that it has lost. */
+/**
+ * Checks whether the store still has a write of an interrupted import. Finding the write in the history is not enough,
+ * because the history also keeps writes that the store has lost.
+ */
 
 import { toPlanPath } from '../../src/client/writes/send.ts';
 import { toRevision } from '../../src/lib/entity-tag.ts';
@@ -10,7 +13,7 @@ export interface SavedWrite {
   readonly revision: number;
 }
 
-/** Asks only once, because an import must work without the history. Returns undefined if the request fails. */
+/** Sends a GET without retries, because an import must work while the history is down. Returns undefined on failure. */
 export const ask = (api: Api, path: string, signal: AbortSignal, expected: readonly number[] = []) =>
   get(api, path, signal, expected, { 'cache-control': 'no-cache' }).catch(() => undefined);
 
@@ -32,7 +35,7 @@ export async function isCurrentOrAncestor(
     const response = await ask(api, `${toPlanPath(objectId)}/revisions?ancestorsOf=${reached}`, signal);
     const page = (await response?.json()) as components['schemas']['RevisionPage'] | undefined;
     if (page?.items[0]?.revision !== reached) return false;
-    // Only `base` counts: that `recover` has copied this write says nothing about the others.
+    // Follow only `base`, not `copyOf`: if `recover` has restored this write, the import's others may still be lost.
     for (const item of page.items)
       if (item.revision === reached && item.revision > revision) reached = item.base;
   }

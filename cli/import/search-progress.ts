@@ -17,7 +17,7 @@ interface StoredPlan {
 
 const format = (count: number) => count.toLocaleString('en-US');
 
-/** Follows the stored plans of an import into the search index. */
+/** Tracks how many of an import's stored plans have become searchable. */
 export class SearchProgress {
   readonly #api: Api;
   readonly #signal: AbortSignal;
@@ -98,7 +98,7 @@ export class SearchProgress {
     return false;
   }
 
-  /** The API waits for the token for a few seconds. */
+  /** Whether search includes the whole import. The API holds the request for a few seconds while it does not. */
   async #hasCaughtUp(bar: ProgressBar): Promise<boolean> {
     const headers = { 'change-token': this.token ?? '' };
     const { ok } = await get(this.#api, '/v1/plans?limit=1', this.#signal, [429, 503], headers);

@@ -21,7 +21,7 @@ export interface Answer {
 /** A line without bytes is not sent: it has its answer already, or is too long. */
 export interface ImportLine extends FileLine {
   readonly answer?: Answer;
-  /** What it would have been, if that answer is a refusal. */
+  /** The content of the line, for the file of failed lines, if `answer` is a refusal. */
   readonly unsent?: Uint8Array | undefined;
 }
 
@@ -48,7 +48,7 @@ export type SessionEnd =
   | { readonly kind: 'ended'; readonly status: number; readonly detail: string }
   | { readonly kind: 'broken'; readonly detail: string };
 
-/** The first result with one of these asks for its line and all later ones again, whatever their results. */
+/** After a result with one of these statuses, its line and all later ones must be resent, whatever their results. */
 export const resendStatuses: readonly number[] = [401, 408, 503];
 
 /** Far longer than the API accepts. Longer lines are neither kept in memory nor sent. */
@@ -58,7 +58,7 @@ const maxPending = 2 * maxRequestLines;
 const maxPendingBytes = 4 * 1_048_576;
 /** How long a line waits for others to share its request. */
 const gatherMs = 100;
-/** Four times as long as the API allows a write by default. */
+/** The time without a result after which a request counts as stalled: four times the API's default write timeout. */
 const usualSilenceMs = 20_000;
 const stalled =
   'no result for too long, so a proxy may be holding the request back; the next ones will be smaller';
@@ -100,7 +100,7 @@ export class Sender {
   #sourceEnded = false;
   #reading: Promise<void> | undefined;
   #changed = Promise.withResolvers<void>();
-  /** Why the source cannot be read or an answer not be recorded. */
+  /** The error from reading the source, or from `onAnswer`. */
   #failure: { readonly error: unknown } | undefined;
 
   /** @param lines by ascending number */
@@ -110,7 +110,7 @@ export class Sender {
   }
 
   /**
-   * Throws if the source cannot be read, or an answer not be recorded.
+   * Sends lines until all are answered or a request fails. Throws if reading the source or `onAnswer` throws.
    *
    * @param silenceMs time without an answer after which a request counts as stalled
    */

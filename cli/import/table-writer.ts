@@ -19,28 +19,29 @@ interface Variants extends Unit {
   readonly decisions: readonly Decision[];
 }
 
-/** A decision without an answer is left to a line of the import. */
+/** The results of transactions. A decision without a result is sent as an ordinary line to `/v1/imports`. */
 type Answers = Map<Decision, Answer | undefined>;
 
-/** As a line of an import, such a write is refused too, and reported with the others. */
+/** After these statuses, a write falls back to an import line, whose refusal is reported with the other failures. */
 const refusals = [403, 404, 409, 412, 422];
 
 const tooLarge = 'is too large for a transaction, so its variants are written one by one.';
 
 /**
- * Writes in transactions what the lines of an import cannot: variants that change together, and plans that enter or
- * leave a declared market, whose benchmark must follow.
+ * Uses transactions for the writes that the independent lines of `/v1/imports` cannot do: variants of a plan that must
+ * change together, and plans that enter or leave a declared market, whose list of benchmark plans must change with
+ * them.
  */
 export class TableWriter {
   readonly #send: Send;
   readonly #stored: StoredPlans;
   readonly #say: (text: string) => void;
-  /** By the market's path. */
+  /** Whether a market has declared benchmark plans, or may have, by its API path. */
   readonly #mayBeDeclared = new Map<string, boolean>();
   readonly #terms: { readonly isDryRun?: true };
   readonly #batcher = new Batcher({ fillsUp: true });
   #hasWarned = false;
-  /** The whole plans that `gather` is passing on. */
+  /** The batch of decisions that `gather` is passing on. It never separates adjacent variants of a plan. */
   #gathered: { readonly decisions: Decision[]; answers?: Answers } = { decisions: [] };
 
   constructor(send: Send, stored: StoredPlans, say: (text: string) => void, isDryRun = false) {
@@ -50,7 +51,7 @@ export class TableWriter {
     this.#terms = isDryRun ? { isDryRun } : {};
   }
 
-  /** Learns that the import has withdrawn a declaration, and will declare the market's plans itself. */
+  /** Records that the import has withdrawn a declaration, and will declare the market's plans itself. */
   noteWithdrawal({ market, body }: Declaration): void {
     if (body.benchmarkPlans !== undefined) this.#mayBeDeclared.set(toMarketPath(market), false);
   }
@@ -73,7 +74,7 @@ export class TableWriter {
     yield* list();
   }
 
-  /** Returns undefined if the decision is left to a line of the import. */
+  /** Writes a decision in a transaction. Returns undefined if it must be sent as an ordinary import line instead. */
   async write(decision: Decision, headers: Headers): Promise<Answer | undefined> {
     this.#gathered.answers ??= await this.#commit(await this.#listPlans(), headers);
     if (this.#gathered.answers.has(decision)) return this.#gathered.answers.get(decision);
@@ -85,7 +86,7 @@ export class TableWriter {
   async #listPlans(): Promise<Variants[]> {
     const plans = groupBy(this.#gathered.decisions.filter(isWritten), toPlanId);
     const units = [...plans.values()].filter(({ length }) => length > 1).map(toUnit);
-    // For a token that may only write, only a line finds out that a variant is stored as the table has it.
+    // A write-only token cannot compare plans first, and only an import line detects that a variant is unchanged.
     if (units.length === 0 || (await this.#stored.isReadable())) return units;
     this.#warnOfLines('the token lacks the scope plans:read');
     return [];
@@ -96,7 +97,7 @@ export class TableWriter {
     this.#hasWarned = true;
   }
 
-  /** Leaves out the plans that no transaction can take. */
+  /** Commits plans in batches, and returns the results. A plan that no transaction can take gets none. */
   async #commit(plans: readonly Variants[], change: Headers, answers: Answers = new Map()): Promise<Answers> {
     const terms = {
       ...this.#terms,
@@ -112,7 +113,7 @@ export class TableWriter {
       if (committed === undefined) break;
       for (const [plan, faults] of committed.ended) {
         open.delete(plan);
-        // A refusal has only one status, which may be that of another plan.
+        // Retry a refused plan alone, because the status of a refused batch may be about another plan.
         if (faults.length > 0 && committed.ended.size > 1) await this.#commit([plan], change, answers);
         else if (committed.isTooLarge) this.#say(`Warning: ${plan.label} ${tooLarge}`);
         else for (const decision of plan.decisions) answers.set(decision, toAnswer(decision, committed));
@@ -157,7 +158,7 @@ const toUnit = (decisions: readonly Decision[]): Variants => ({
   read: async () => decisions.map(toWrite),
 });
 
-/** Returns the answer that a line would have. */
+/** Converts the result of a transaction to the result that an import line would have had. */
 function toAnswer(
   { objectId, revision }: Decision,
   { items, faults, problem }: Committed,
@@ -165,7 +166,8 @@ function toAnswer(
   const item = items.find((each) => each.objectId === objectId);
   if (item) return { objectId, status: 200, etag: `"${item.revision}"`, outcome: item.outcome };
   const own = faults.filter((fault) => fault.objectId === objectId);
-  // Without --replace, its line changes nothing, and finds out whether another import has just added the same.
+  // The plan exists already. Fall back to an import line, which without --replace changes nothing, and detects whether
+  // another import has just added an identical plan.
   if (revision === undefined && own.some(({ error }) => error?.pointer === '/revision')) return undefined;
   const errors = own.flatMap(({ error }) =>
     error?.pointer.startsWith('/plan/') ? { ...error, pointer: error.pointer.slice('/plan'.length) } : [],

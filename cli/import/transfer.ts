@@ -37,7 +37,7 @@ type Transfer = Awaited<ReturnType<typeof openTransfer>>;
 /** The plans of tables. */
 export interface ConvertedTable {
   readonly decisions: AsyncIterable<Decision>;
-  /** What the plans depend on besides the files. */
+  /** The serialized options that affect the conversion. An import resumes only if they are unchanged. */
   readonly conversion: string;
   readonly reason: string | undefined;
   readonly benchmarks: Pick<TableWriter, 'write' | 'noteWithdrawal'>;
@@ -45,7 +45,7 @@ export interface ConvertedTable {
   readonly total: () => number | undefined;
 }
 
-/** What else depends on the API's answers. */
+/** The parts of an import that need to know which plans the API has accepted. */
 interface Followers {
   readonly declarer: Declarer;
   readonly checks: PlanChecks;
@@ -77,10 +77,10 @@ async function openTransfer(
   const begin = wasUndone === false ? await confirmPosition(saved, api, signal) : beginning;
   const save = (at: Position) => journal?.save({ ...at, changeSet: change.id });
   try {
-    // The change set must outlive a process that is killed right after its first write.
+    // Save the change set's ID now, in case the process is killed right after its first write.
     save(begin);
   } catch {
-    // A short import needs no writable folder.
+    // Ignore the error, so that a short import works without a writable folder.
   }
   const failures = new Failures(
     path === undefined ? userPath('import.failed.ndjson') : `${path}.failed.ndjson`,
@@ -94,7 +94,7 @@ async function openTransfer(
     bar.say(
       'Starting again, because the store does not show that it still has the plans of the interrupted import.',
     );
-    // The import of a table finds edits by itself.
+    // Tables need no warning, because their import detects later edits.
     if (replace && table === undefined)
       bar.say('Warning: with --replace, this overwrites any later edits to those plans.');
   }
@@ -106,7 +106,7 @@ async function openTransfer(
   let hasWarned = false;
   const describe = (): string => {
     const { outcomes } = position;
-    // Plans of a table that are kept have a number, but no answer.
+    // For a table, count the results: `position.lines` also counts the plans that were skipped.
     const done = table === undefined ? position.lines : countAnswers(position);
     const rate = Math.round(
       ((position.lines - begin.lines) * 1_000) / Math.max(performance.now() - beganMs, 1),
@@ -123,7 +123,7 @@ async function openTransfer(
     const number = begin.lines + line.number;
     const outcome = answer.outcome ?? 'failed';
     if (outcome === 'failed') failures.add(number, line, answer);
-    // The checks have the plans of tables already. Only the API has validated those of a JSON file.
+    // A table's plans were added to `checks` earlier. A JSON file's are added now that the API has validated them.
     const change = table === undefined && outcome !== 'failed' ? readChange(line.bytes) : undefined;
     if (change?.plan !== undefined) checks.add(change.plan, number, toUnit(line));
     else if (change !== undefined) checks.delete(change.objectId);
@@ -160,7 +160,7 @@ async function openTransfer(
       onAnswer,
     ),
     position: () => position,
-    /** Counts lines that had failed, and then had these answers. */
+    /** Updates the counts for failed lines that have succeeded on a retry. */
     recount(resolved: readonly Answer[]): void {
       const { failed = 0, ...others } = position.outcomes;
       const outcomes: Record<string, number> = others;

@@ -11,14 +11,14 @@ export class UnreadableCells {
   readonly path: string;
   count = 0;
   #hasImplausible = false;
-  /** What the last import has listed: its rows may have moved since. */
+  /** The cells that the previous import reported. Their keys omit the row number, because rows may have moved. */
   readonly #known: ReadonlySet<string>;
   readonly #new: UnreadableCell[] = [];
   readonly #old: UnreadableCell[] = [];
 
   constructor(path: string) {
     this.path = path;
-    // Only `add` writes this file.
+    // The cast is safe, because only `add` writes this file.
     const lines = existsSync(path) ? readFileSync(path, 'utf8').split('\n').filter(Boolean) : [];
     this.#known = new Set(lines.map((line) => toKey(JSON.parse(line) as UnreadableCell)));
     rmSync(path, { force: true });

@@ -1,4 +1,6 @@
-/** Keeps the plans of a JSON file from passing as the CMS plans of their markets. */
+/**
+ * Clears a market's declared `sources` when a JSON file changes it, so that quotes do not credit CMS for those plans.
+ */
 
 import { stateOfPlan } from '../../insurance/plan-files/cms/values.ts';
 import {
@@ -44,7 +46,7 @@ export async function* withdrawSources(
 
 interface Change {
   readonly objectId: string;
-  /** Undefined if it is deleted. */
+  /** Undefined if the line deletes the plan. */
   readonly plan: Plan | undefined;
   readonly revision: number | undefined;
   readonly markets: readonly MarketName[];
@@ -52,7 +54,7 @@ interface Change {
 
 const decoder = new TextDecoder();
 
-/** Returns undefined for a line that is so far from a plan that the API will refuse it. Nothing has validated it yet. */
+/** Parses an unvalidated line. Returns undefined if it is too malformed to read; the API will refuse such a line. */
 export function readChange(bytes: Uint8Array | undefined): Change | undefined {
   try {
     const line = JSON.parse(decoder.decode(bytes)) as Plan & {

@@ -1,6 +1,7 @@
 /**
- * Decides which version of each market a folder gets. One market at a time is drafted in memory and compared, and only
- * one that goes ahead reaches the disk.
+ * Decides which version of each market (a state and year) a folder gets. One market at a time is built in memory and
+ * compared with its published version. A market that would get worse is "held": the published version stays, and the
+ * new one is not written.
  */
 
 import type { Folder } from '../../insurance/published/folder.ts';
@@ -20,19 +21,19 @@ export interface MarketResult extends MarketName {
 }
 
 export interface Change extends MarketResult {
-  /** As it is published. */
+  /** The market as it was published before this run. */
   readonly former?: MarketEntry | undefined;
-  /** As the run has built it, even if it is held. */
+  /** The market as this run has built it, even if it is held. */
   readonly entry?: MarketEntry | undefined;
   readonly comparison?: Comparison | undefined;
-  /** Of a held market: the counties whose published plans no longer agree with the landscape file. */
+  /** For a held market: the counties whose published plans no longer agree with the landscape file. */
   readonly outdated?: readonly string[] | undefined;
 }
 
 export interface Choice {
-  /** What the folder is to have. */
+  /** The markets that the folder will have. */
   readonly markets: readonly MarketEntry[];
-  /** For each market with plans. */
+  /** The outcome for each market that has or had plans. */
   readonly changes: readonly Change[];
 }
 
@@ -113,7 +114,8 @@ export async function chooseMarkets(
   );
   for (const name of plans) await choose(name);
   for (const name of others) {
-    // The ZIP codes of a year without plans also place the shoppers of the state's other years.
+    // A year without plans may have ZIP codes, which are also used to find shoppers' counties in the state's other
+    // years. So it stays as published while any of those years is held.
     const isHeld = changes.some(({ state, result }) => state === name.state && result === 'held');
     const published = live.get(toKey(name));
     if (!isHeld || isRemoved(name)) await choose(name);
@@ -122,7 +124,7 @@ export async function chooseMarkets(
   return { markets: markets.sort(byMarket), changes: changes.sort(byMarket) };
 }
 
-/** Reads files that no manifest leads to yet. */
+/** Wraps data files in a `Folder` with a placeholder manifest, so that they can be read before they are published. */
 const toReader = (files: DataFiles, { org }: Edition): Folder => ({
   manifest: { format: folderFormat, date: '', org, credits: [], contents: '' },
   contents: { markets: [], places: {} },

@@ -15,9 +15,9 @@ import { listGroups, readGroup } from './published-plans.ts';
 
 export interface Figures {
   readonly insurers: number;
-  /** Counties with a benchmark. */
+  /** The number of counties that have a benchmark plan, which a tax credit needs. */
   readonly credits: number;
-  /** Insurers with one. */
+  /** The number of insurers that have a drug list. */
   readonly drugLists: number;
 }
 
@@ -27,9 +27,9 @@ export interface Comparison {
   readonly isFictional: boolean;
   /** Whether the new plans are declared to be the whole market. */
   readonly isWhole: boolean;
-  /** What differs. Empty unless the market had real plans. */
+  /** Descriptions of the differences. Empty if the market had no plans, or only fictional ones. */
   readonly changes: readonly string[];
-  /** Empty unless the market would get worse. */
+  /** The ways in which the market would get worse, if any. */
   readonly reasons: readonly string[];
 }
 
@@ -68,13 +68,13 @@ export async function compareMarket(
   };
 }
 
-/** Unlike a withdrawn plan, these are still sold. A store keeps such plans, but a folder would lose them. */
+/** Reports unreadable plans as a loss, because they are still sold. A store would keep them, but a folder would not. */
 const describeUnreadable = (ids: readonly string[]): string[] =>
   ids.length === 0
     ? []
     : [`it would lose ${count(ids.length, 'plan variant')} that cannot be read, such as ${ids[0]}`];
 
-/** Reads what a market has besides its plans, and counts the insurers of the plans that it is shown. */
+/** Reads what a market has besides its plans, and counts the insurers of the plans passed to `take`. */
 async function openVersion(folder: Folder, entry: MarketEntry | undefined) {
   const read = async <Content>(name: FileName<Content> | undefined) =>
     name === undefined ? undefined : await unlessDamaged(folder.read(name));
@@ -100,7 +100,7 @@ async function openVersion(folder: Folder, entry: MarketEntry | undefined) {
   };
 }
 
-/** Yields each plan as it was and as it is. It holds one file of new plans, and their former versions. */
+/** Yields each plan as it was and as it is. Only one file of new plans and their former versions are in memory. */
 async function* pairPlans(
   folder: Folder,
   former: MarketEntry | undefined,

@@ -35,7 +35,7 @@ export class DataFiles {
     return name;
   }
 
-  /** Returns files that read these, too, but keep what is written in memory until `commit`. */
+  /** Returns an overlay that reads through to these files, but keeps its writes in memory until `commit`. */
   draft(): { readonly files: DataFiles; commit(): Promise<void> } {
     const drafts = new Map<string, Uint8Array<ArrayBuffer>>();
     const files = new DataFiles({
@@ -54,7 +54,7 @@ export class DataFiles {
     return readData(this.#target.read, name);
   }
 
-  /** Returns the files that these contents lead to. Throws `Failure` if one is missing or damaged. */
+  /** Returns all files reachable from a table of contents. Throws `Failure` if one is missing or damaged. */
   async list(name: FileName<Contents>): Promise<Set<string>> {
     const { markets, places, drugNames } = await this.read(name);
     const names = new Set<string | undefined>([name, drugNames, ...Object.values(places)]);

@@ -1,4 +1,4 @@
-/** The drug lists and names of an edition. Lists are kept as texts, which take a third of the memory. */
+/** The drug lists and names to publish. Lists are kept as JSON strings, which take a third of the memory. */
 import { isDeepStrictEqual } from 'node:util';
 import type { DrugIndex, FileName, MarketEntry } from '../../insurance/published/format.ts';
 import type { DrugLists, DrugNames } from '../../src/plan/types.ts';
@@ -19,12 +19,14 @@ export class DrugFiles {
     this.#lists.push({ issuerId, state, planYear, json: JSON.stringify(lists) });
   }
 
-  /** As in the API, no items remove them. */
+  /** As in the API, an empty `items` removes the drug names. */
   setNames(names: DrugNames): void {
     this.#names = names;
   }
 
-  /** The market's other insurers keep their lists. */
+  /**
+   * Writes a market's new drug lists, and returns their index. Insurers without new lists keep their published ones.
+   */
   async writeLists(files: DataFiles, market: MarketEntry): Promise<FileName<DrugIndex> | undefined> {
     const own = this.#lists.filter(
       ({ state, planYear }) => state === market.state && planYear === market.planYear,
@@ -35,7 +37,10 @@ export class DrugFiles {
     return await files.write<DrugIndex>(Object.fromEntries([...index].sort(([a], [b]) => (a < b ? -1 : 1))));
   }
 
-  /** Real names give way to none, or to those of the examples, only when a store replaces everything on request. */
+  /**
+   * Writes the drug names, and returns their file. If this run has no names, or only the examples, real published names
+   * stay, unless a whole store is published with --remove-missing.
+   */
   async writeNames(
     files: DataFiles,
     published: FileName<DrugNames> | undefined,

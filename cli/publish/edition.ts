@@ -32,7 +32,10 @@ export const byMarket = (a: MarketName, b: MarketName): number =>
 export const isSameEntry = (built: MarketEntry | undefined, published: MarketEntry | undefined): boolean =>
   isDeepStrictEqual(built && JSON.parse(JSON.stringify(built)), published);
 
-/** Without a new landscape check, the published one holds as long as no plan changes. Returns the index to use. */
+/**
+ * Returns the market index to use. If this run has not checked the plans against CMS's landscape file (its list of
+ * plans by county), the published result of that check is kept, provided that no plan has changed.
+ */
 async function keepCheck(files: DataFiles, built: MarketEntry, kept: MarketEntry | undefined) {
   if (kept === undefined || kept.index === built.index) return built.index;
   const [old, now] = [await unlessDamaged(files.read(kept.index)), await files.read(built.index)];
@@ -50,7 +53,7 @@ async function keepCheck(files: DataFiles, built: MarketEntry, kept: MarketEntry
 
 /** What CMS files show about a market, besides its plans. */
 export interface FileFacts {
-  /** Those that it was checked against. */
+  /** The landscape files (CMS's lists of plans by county) that the market was checked against. */
   readonly landscapes: readonly Landscape[];
   /** The IDs of plans that the files list, but that could not be read. */
   readonly unreadable: ReadonlySet<string>;
@@ -62,7 +65,7 @@ export class Edition {
   readonly unplaced: string[] = [];
   readonly insurers = new Insurers();
   readonly drugs = new DrugFiles();
-  /** By `toKey`. */
+  /** The facts about each market, by `toKey`. */
   readonly fileFacts = new Map<string, FileFacts>();
   readonly #plans = new PlanGroups();
   readonly #declared = new Map<string, MarketName & MarketDeclaration>();
@@ -87,7 +90,9 @@ export class Edition {
     return this.#plans.has(state, planYear);
   }
 
-  /** Keeps nothing of a published market. Like any other, it is held if that makes it worse. */
+  /**
+   * Discards a market's published data. As with any change, the published version stays if the market would get worse.
+   */
   withdraw(market: MarketName): void {
     this.#withdrawn.add(toKey(market));
   }
@@ -110,7 +115,11 @@ export class Edition {
     return new Map([...this.#declared.values(), ...this.listMarkets()].map((name) => [toKey(name), name]));
   }
 
-  /** @param kept where this edition has plans, only its crosswalk, ZIP codes and drug lists stay */
+  /**
+   * Writes the files of one market, and returns its entry for the table of contents.
+   * @param kept the published entry. If this edition has plans for the market, only the entry's crosswalk, ZIP codes,
+   *   and drug lists are reused
+   */
   async writeEntry(files: DataFiles, name: MarketName, kept: MarketEntry | undefined): Promise<MarketEntry> {
     const { crosswalk, zipCodes, ...declared } = { ...this.#declared.get(toKey(name)) };
     const plans =

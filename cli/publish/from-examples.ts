@@ -23,7 +23,7 @@ export async function withdrawExamples(edition: Edition, folder: Folder): Promis
   const markets = new PublishedMarkets(folder);
   for (const planYear of exampleYears) {
     const market = { state: exampleState, planYear };
-    // Publishing replaces a damaged market, or reports it.
+    // Ignore a damaged market here. Publishing later replaces it or reports it.
     const plans = await markets.statePlans({ ...market, fips: '48', variant: '01' }).catch(() => []);
     if (plans.length > 0 && plans.every(({ isFictional }) => isFictional)) edition.withdraw(market);
   }

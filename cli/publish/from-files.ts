@@ -29,7 +29,7 @@ import { type Edition, type FileFacts, toKey } from './edition.ts';
 import type { MarketName } from './options.ts';
 
 export interface FileOptions extends Reading {
-  /** The markets that are published already. A file of ZIP codes by itself is for these. */
+  /** The markets that are published already. A ZIP code file that comes without plans applies to them. */
   readonly markets: readonly MarketName[];
 }
 
@@ -64,7 +64,7 @@ export async function addFiles(
         failed++;
         failures.add(line.number, line, refusal);
       }
-      // Nothing else waits here, so Ctrl-C would not get a turn.
+      // Yield to the event loop, or Ctrl-C would be blocked.
       await setImmediate();
       options.signal.throwIfAborted();
       return refusal === undefined;
@@ -94,13 +94,14 @@ interface Intake {
   /**
    * Returns whether the line is accepted.
    *
-   * @param converted the plan of a table that the line has. Its variants share their rates, which makes checks quicker
+   * @param converted the plan from which the line was made, if it comes from a table. Its variants share their rates,
+   *   which makes checks quicker
    */
   addLine(line: Line, converted?: Plan): Promise<boolean>;
   declare(declaration: Declaration, facts?: FileFacts): void;
 }
 
-/** Returns whether anything is not as the files say. */
+/** Reads tables into `intake`. Returns whether any of their content could not be used as written. */
 async function readTables(
   files: PlanFiles,
   org: string,
@@ -159,7 +160,10 @@ async function readTables(
   return report.hasFaults;
 }
 
-/** Returns undefined unless the declaration is that of a market's source. A landscape file may be for another year. */
+/**
+ * Returns undefined unless the declaration has `sources`. Landscape files are included only if the market was checked
+ * against them, because they may be for another year.
+ */
 function toFacts(
   { body: { sources } }: Declaration,
   landscapes: Origin['landscapes'],

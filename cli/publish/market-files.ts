@@ -15,7 +15,10 @@ import type { Premium } from '../../src/plan/types.ts';
 import type { DataFiles } from './data-files.ts';
 import { type KeptPlan, type PlanGroups, Positions, packPlans, toTerms } from './plan-groups.ts';
 
-/** Over HTTP/1.1, a browser downloads six files at a time. Houston has 23 groups, half of them with a few dental plans. */
+/**
+ * The number of files of plan terms in a county above which small groups of plans share files. Over HTTP/1.1, a browser
+ * downloads six files at a time. Houston has 23 groups, half of them with only a few dental plans.
+ */
 const maxTermFiles = 12;
 const maxJoinedPlans = 200;
 
@@ -23,7 +26,7 @@ interface Group {
   readonly plans: readonly KeptPlan[];
   readonly terms: FileName<PackedTerms>;
   readonly counties: ReadonlySet<string>;
-  /** Each distinct list of premiums, as the JSON of its `CountyRates` in a county. */
+  /** For each distinct list of premiums, a function that returns its `CountyRates` in a county as JSON. */
   readonly rates: readonly ((county: string) => string)[];
   /** For each plan, its position in `rates`. */
   readonly positions: readonly (number | undefined)[];
@@ -70,7 +73,7 @@ export async function writeMarket(
     hasOtherIds: !objectIds.every((id) => hasStateAndYear(id, market)),
     index: await files.write<MarketIndex>({
       benchmarkPlans,
-      // Published plans do not change.
+      // Fingerprints detect later edits of plans. Published plans cannot be edited, so they need none.
       ...(sources?.length && { sources: sources.map(({ fingerprints: _, ...entry }) => entry) }),
       soldPlans,
       counties,
@@ -79,7 +82,7 @@ export async function writeMarket(
   };
 }
 
-/** Returns a county's groups for each file of terms. The smallest share one if there would be too many. */
+/** Distributes a county's groups over files of terms: one file each, but above `maxTermFiles` the smallest share. */
 function toParts(groups: readonly Group[]): (readonly Group[])[] {
   if (groups.length <= maxTermFiles) return groups.map((group) => [group]);
   const bySize = groups.toSorted((a, b) => b.plans.length - a.plans.length);
@@ -87,7 +90,7 @@ function toParts(groups: readonly Group[]): (readonly Group[])[] {
   return [...parts, ...splitBySize(bySize.slice(maxTermFiles - 1))];
 }
 
-/** Keeps a joined file far below the size that hosts take, however many groups a county has. */
+/** Splits the groups that share files, so that each file stays far below the size limits of static hosts. */
 function splitBySize(groups: readonly Group[]): Group[][] {
   const parts: Group[][] = [];
   let planCount = Number.POSITIVE_INFINITY;
@@ -102,7 +105,7 @@ function splitBySize(groups: readonly Group[]): Group[][] {
   return parts;
 }
 
-/** @param joined the files of several groups so far, which other counties of the same service areas need, too */
+/** @param joined a cache of the files that combine several groups, which counties in the same service areas reuse */
 async function writeTerms(
   files: DataFiles,
   part: readonly Group[],

@@ -10,20 +10,21 @@ export interface PublishOptions {
   readonly dryRun?: boolean | undefined;
   /** Prints the comparison as JSON, and nothing else to standard output. */
   readonly json?: boolean | undefined;
-  /** Lets a market through that gets worse. */
+  /** Publishes a market even if it gets worse, for example by losing an insurer. */
   readonly removeMissing?: boolean | undefined;
-  /** Takes these off the site, even if the edition has them. Without a year, all years of the state. */
+  /** The markets to take off the site, even if this run has their plans. Without a year, all years of the state. */
   readonly remove?: readonly { readonly state: string; readonly planYear?: number | undefined }[] | undefined;
-  /** Years that have run out. They go like those of `remove`, but need not be on the site. */
+  /** Markets of expired plan years. They are removed as with `remove`, but it is no error if the site lacks them. */
   readonly retire?: readonly MarketName[] | undefined;
-  /** Published markets whose sources could not be read, and why. They are reported as held. */
+  /** Published markets whose sources could not be read, and why. They are reported as `held` (not updated). */
   readonly unread?: readonly (MarketName & { readonly reason: string })[] | undefined;
-  /** The edition is all there is, as a store's is, so the markets that it lacks are to go. */
+  /** Whether this run has all plans, as when it publishes a store. Published markets that it lacks are then removed. */
   readonly isEverything?: boolean | undefined;
-  /** For `Manifest.checked`. Without it, the folder keeps the day that it has. */
+  /** The day on which the sources were last checked. Without it, the manifest keeps its current value. */
   readonly checked?: Manifest['checked'];
   /**
-   * Returns `Manifest.request`. Without it, the folder keeps the record that it has.
+   * Returns the record of what was fetched, which `update` repeats. Without it, the folder keeps the record that it
+   * has.
    *
    * @param newer the record that another run has written since this one began, if there is one
    */
@@ -35,7 +36,7 @@ export const isNamed = (names: PublishOptions['remove'], market: MarketName): bo
     ({ state, planYear = market.planYear }) => state === market.state && planYear === market.planYear,
   );
 
-/** For every command that publishes. */
+/** The flags that all publishing commands share. */
 export const comparisonOptions = {
   'dry-run': { text: 'Only print what would change in each market.' },
   json: { text: 'Print what changes in each market as JSON.' },

@@ -8,7 +8,7 @@ import { readPage } from '../../src/lib/read-page.ts';
 import { root } from '../../src/lib/terminal/program.ts';
 import type { Target } from './target.ts';
 
-/** The page can reach no other host, whatever a plan's text contains. */
+/** The Content Security Policy, which keeps the page from reaching other hosts, whatever a plan's text contains. */
 const policy =
   "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; worker-src 'self' blob:; base-uri 'none'; form-action 'none'";
 
@@ -62,13 +62,13 @@ export interface Page {
   readonly files: Files;
 }
 
-/** Both come before all else, because the downloads of a first visit follow from them one after the other. */
+/** Loads the prefetch script and the table of contents first, because they start a first visit's chain of downloads. */
 const toPrefetch = (contents: string) =>
   `<script type="module" src="explore/prefetch.js" async></script>
 <link rel="preload" as="fetch" href="${toDataPath(contents)}" crossorigin data-contents="${contents}">`;
 
 /**
- * @param contents the name of the folder's contents, which must have been checked
+ * @param contents the file name of the table of contents. It goes into the HTML unescaped, so it must be validated
  * @param built the scripts and the style sheet by name, instead of the usual ones
  */
 export async function makePage(
@@ -98,7 +98,10 @@ export async function makePage(
   return { html, scriptsPath, files };
 }
 
-/** Without it, Cloudflare Pages answers a missing file with the start page. It has no links, because it is shown at any path. */
+/**
+ * The `404.html` page. Without one, Cloudflare Pages serves the start page for a missing file. It has no links, because
+ * it is shown at any path.
+ */
 const notFound = `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -110,7 +113,7 @@ const notFound = `<!doctype html>
 </html>
 `;
 
-/** A `404.html` that is there already may be the owner's, and stays. */
+/** Writes the page and its scripts. An existing `404.html` is kept, because it may be the site owner's. */
 export async function writePage(target: Target, { html, scriptsPath, files }: Page): Promise<void> {
   for (const [name, bytes] of files) await target.write(`${scriptsPath}/${name}`, bytes);
   await target.read('404.html').catch(() => target.write('404.html', Buffer.from(notFound)));

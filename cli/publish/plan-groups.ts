@@ -1,4 +1,6 @@
-/** Collects plans for publishing. It keeps them as texts, each distinct one once, so that a whole country fits in memory. */
+/**
+ * Collects plans for publishing. They are kept as deduplicated JSON strings, so that a whole country fits in memory.
+ */
 
 import { stateOfCounty } from '../../insurance/places/counties.ts';
 import { type PackedPlans, packBenefit } from '../../insurance/published/packed-plans.ts';
@@ -11,9 +13,9 @@ import type { Plan } from '../../src/plan/types.ts';
 export interface KeptPlan {
   readonly objectId: string;
   readonly planYear: number;
-  /** Those of its counties; without counties, its own. */
+  /** The states of the plan's counties, or its `state` if it has no counties. */
   readonly states: readonly string[];
-  /** Sorted, and separated by spaces. */
+  /** The codes of the counties where the plan is sold, sorted and separated by spaces. */
   readonly counties: string;
   readonly issuer: string;
   /** As JSON: each benefit, the premiums, and all other properties. */
@@ -22,7 +24,7 @@ export interface KeptPlan {
   readonly rest: string;
 }
 
-/** Before packing. Hosts such as Cloudflare Pages take files of up to 25 MiB. */
+/** A group is split after this many characters of unpacked JSON. Hosts such as Cloudflare Pages allow 25 MiB a file. */
 const maxGroupLength = 6_000_000;
 
 export const listStates = ({ state }: Plan, counties: readonly string[]): string[] =>
@@ -131,7 +133,7 @@ export function packPlans(group: readonly KeptPlan[]): PackedPlans {
   return { benefits: JSON.parse(benefits.toList()), premiums: JSON.parse(premiums.toList()), plans };
 }
 
-/** Leaves out the rates, which each county has for itself, and the texts that no quote reads. */
+/** Reduces plans to the terms that quotes need: without rates, which are in the county files, or unused texts. */
 export function toTerms({ benefits, plans }: PackedPlans): PackedTerms {
   const [codes, terms, designs] = [new Positions(), new Positions(), new Positions()];
   const positions = benefits.map((benefit) => terms.of(JSON.stringify(toQuotedTerms(benefit))));

@@ -7,7 +7,10 @@ import { unpackPlans } from '../../insurance/published/packed-plans.ts';
 import type { Plan } from '../../src/plan/types.ts';
 import { unlessDamaged } from './data-files.ts';
 
-/** These skip damaged files, so that a damaged market can be replaced, and still be compared by what is left of it. */
+/**
+ * Lists a market's plan files. Like `readGroup`, it skips damaged files, so that a damaged market can still be compared
+ * in part, and replaced.
+ */
 export async function listGroups(folder: Folder, entry: MarketEntry | undefined): Promise<PlanList> {
   const index = entry && (await unlessDamaged(folder.read(entry.index)));
   return (index && (await unlessDamaged(folder.read(index.plans)))) ?? [];
@@ -23,7 +26,7 @@ export async function* readPlans(folder: Folder, entries: readonly MarketEntry[]
     for (const group of await listGroups(folder, entry)) yield* await readGroup(folder, group);
 }
 
-/** Reads no further than the first. */
+/** Whether any plan of these markets is not fictional. Stops reading at the first such plan. */
 export async function hasRealPlans(folder: Folder, entries: readonly MarketEntry[]): Promise<boolean> {
   for await (const plan of readPlans(folder, entries)) if (isReal(plan)) return true;
   return false;

@@ -1,4 +1,7 @@
-/** Checks the plans that a held market keeps against the new landscape file, so that they claim no outdated agreement. */
+/**
+ * When a market's update is held back, its published plans stay. This checks them against the new landscape file (CMS's
+ * list of plans by county), so that quotes do not claim an agreement that no longer holds.
+ */
 import { findCheck } from '../../insurance/plan-files/comparison/evidence.ts';
 import { checkMarkets } from '../../insurance/plan-files/landscape/check.ts';
 import type { Landscape } from '../../insurance/plan-files/landscape/landscape.ts';
@@ -25,7 +28,7 @@ export async function recheck(
     ?.listCounties('differs')
     .filter((county) => findCheck(index, county) === 'agrees');
   if (!counties?.length) return undefined;
-  // The first source that applies to a county counts.
+  // The new entry goes first, because readers use the first source that applies to a county.
   const differing = { source: { ...agreeing.source, landscape: 'differs' as const }, counties };
   return { counties, index: { ...index, sources: [differing, ...(index.sources ?? [])] } };
 }

@@ -1,6 +1,6 @@
 /**
- * Files of earlier editions stay for seven days, for pages that are still open. A list in the folder has the day on which
- * each was retired, because a checkout loses file times.
+ * Files of earlier editions stay for seven days, for pages that are still open. A list in the folder has the day on
+ * which each was retired, because a Git checkout loses file times.
  */
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -12,10 +12,10 @@ import type { Target } from './target.ts';
 const listPath = 'planbase-retired.json';
 const keptMs = 7 * 24 * 3_600_000;
 
-/** As yyyy-MM-dd, by the path of a data file or a folder of scripts. */
+/** The day of retirement as yyyy-MM-dd, by the path of a data file or a folder of scripts. */
 type Days = Map<string, string>;
 
-/** All `paths` that the site uses in the folders `kinds`. */
+/** The `paths` that the site uses within the subfolders named by `kinds`, such as `data` and `page`. */
 interface InUse {
   readonly kinds: readonly string[];
   readonly paths: ReadonlySet<string>;
@@ -37,7 +37,10 @@ async function writeDays(folder: string, target: Target, days: Days): Promise<vo
   else await target.write(listPath, Buffer.from(`${JSON.stringify(sorted, null, 2)}\n`));
 }
 
-/** Call it before retired files go live again, so that no interrupted run leaves them with their old day. */
+/**
+ * Takes files that are used again off the retired list. Call it before they go live, so that an interrupted run cannot
+ * leave them listed with their old day.
+ */
 export async function reinstate(folder: string, target: Target, { paths }: InUse): Promise<void> {
   const days = await readDays(target);
   const others = new Map([...days].filter(([path]) => !paths.has(path)));
@@ -62,7 +65,7 @@ export async function retire(folder: string, target: Target, { kinds, paths }: I
   await writeDays(folder, target, days);
 }
 
-/** Only what `publish` wrote, and nobody has changed, has the digest of its content as its name. */
+/** Whether `publish` wrote a file or folder and nobody has changed it: its name is then the hash of its content. */
 async function isOwn(folder: string, path: string): Promise<boolean> {
   const [, file, scripts] = /^data\/(\w+)\.json$|^page\/(\w+)$/.exec(path) ?? [];
   const name = file ?? scripts;

@@ -66,7 +66,7 @@ export async function runPublish(
       `To try it, run ${program} quote --from with that folder, or upload it to any static host.`,
     );
   }
-  // A store may rightly have plans that are not for quotes.
+  // Plans without a year or state are no error when a store is published, which may have plans not meant for quotes.
   const hasFaults = held.length + unknown.length > 0 || (unplaced !== undefined && !isEverything);
   const markets = changes.map(({ state, planYear, result, reasons }) => ({
     state,

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { ExplainedError } from '../../src/lib/explained-error.ts';
 
-/** Only what `publish` writes, because the folder may have other files, too. */
+/** The paths to serve: only those that `publish` writes, because the folder may have other files, too. */
 const published = /^\/(index\.html|planbase\.json|data\/[a-z]+\.json|page\/[a-z]+\/\w[\w.-]*)$/;
 
-/** A browser keeps saved clients by the page's address, so it must be the same at every start. */
+/** A fixed port, because the browser stores a broker's saved clients by origin, which includes the port. */
 export const defaultPort = 17_470;
 
 /** Serves a published folder to this machine. Throws an ExplainedError if the port is taken. */

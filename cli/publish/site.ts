@@ -25,7 +25,7 @@ export interface Site {
   isPublished(): boolean;
   /** Undefined if nothing is published there yet. */
   readonly previous: Folder | undefined;
-  /** What the folder has kept of `PublishOptions.toRequest`. It comes from a file, so check it. */
+  /** The manifest's record of what was fetched (see `PublishOptions.toRequest`). It is unvalidated file content. */
   readonly request: unknown;
   /** Publishes the markets that do not get worse, and returns what became of each. Throws an ExplainedError. */
   publish(edition: Edition, options?: PublishOptions): Promise<readonly Change[]>;
@@ -57,7 +57,7 @@ export async function openSite(folder: string, signal: AbortSignal, configPath?:
     );
   }
 
-  /** @param next without it, the data stays as it is */
+  /** Writes the page and the manifest, and retires unused files. Without `next`, only the page changes. */
   async function switchTo(next?: { manifest: Manifest; paths: readonly string[]; isNew: boolean }) {
     const html = await readPage();
     const { contents } = next?.manifest ?? (await openFolder(target.read)).manifest;
@@ -83,11 +83,11 @@ export async function openSite(folder: string, signal: AbortSignal, configPath?:
       ...options,
       isHeld,
     });
-    // `update` must not put CMS's plans back in place of a store's.
+    // If a store's plans replace a market, forget the recorded fetch, or `update` would overwrite them with CMS's.
     const isTakenOver = options.isEverything && changes.some(({ result }) => result === 'replaced');
     const kept = isTakenOver ? undefined : previous?.manifest;
     const { toRequest } = options;
-    // A held market is not current, so the days until the page's warning go on.
+    // If a market's update was held back, keep the old date of the check, so that the page warns of stale data on time.
     const checked = (options.checked && (isHeld ? findLastCheck(kept) : options.checked)) ?? kept?.checked;
     const isNewer = JSON.stringify(kept?.request) !== JSON.stringify(opened?.manifest.request);
     const request = toRequest === undefined ? kept?.request : toRequest(isNewer ? kept?.request : undefined);
@@ -121,7 +121,10 @@ export async function openSite(folder: string, signal: AbortSignal, configPath?:
   };
 }
 
-/** Without a recorded check, pages go by the date, which a change of any market would renew. */
+/**
+ * Returns the day of the last check as the page sees it: `checked`, or else `date`. Saving the result as `checked` pins
+ * that day, whereas `date` advances whenever any market changes.
+ */
 export const findLastCheck = (manifest: Manifest | undefined) => manifest?.checked ?? manifest?.date;
 
 function explain<Result>(folder: string, work: Promise<Result>): Promise<Result> {

@@ -13,7 +13,7 @@ import { listStates } from './plan-groups.ts';
 interface Declared {
   readonly market: MarketName;
   readonly body: MarketDeclaration;
-  /** Tells a declaration from an equal one that an import has withdrawn and made again. Null up to 1.1.0. */
+  /** The declaration's `Change-Token`, which reveals if it was withdrawn and made again unchanged. Null up to 1.1.0. */
   readonly token: string | null;
 }
 
@@ -48,7 +48,8 @@ async function readAtOneMoment(api: Api, org: string, signal: AbortSignal): Prom
   const read = () => readDeclarations(api, listMarkets(org, [...plans.values()]), signal);
 
   await apply(source.readPlans());
-  // Declarations are not among the changes. Those that are the same before and after the head was read belong to it.
+  // The change feed has no declarations. So read them before and after catching up with the feed: if they are the same
+  // both times, they belong to the same moment as the plans.
   let before = await read();
   for (let attempt = 0; attempt < maxAttempts; attempt++) {
     await apply(source.readChanges(await source.readHead()));

@@ -10,10 +10,13 @@ export interface Target {
   write(path: string, bytes: Uint8Array<ArrayBuffer>): Promise<void>;
 }
 
-/** The next run overwrites what an interrupted one has left here. */
+/** The temporary file for atomic writes. If an interrupted run leaves it behind, the next run overwrites it. */
 const partialName = '.planbase-partial';
 
-/** Takes one write at a time. Nobody finds half of a file, and an identical one keeps its date for tools that upload. */
+/**
+ * Returns a target that writes files atomically. Writes must not overlap. An unchanged file is not rewritten, so that
+ * it keeps its modification time for upload tools.
+ */
 export function toFolder(folder: string, signal: AbortSignal): Target {
   const read = (path: string) => readFile(join(folder, path));
   return {

@@ -4,16 +4,18 @@ import type { Rates } from '../rules/rating/premium.ts';
 import { type Sale, toSale } from './sale.ts';
 import type { PlanVersion } from './shared-cards.ts';
 
-/** A plan that the tail has delivered. */
+/** A write or deletion of a plan, as read from the change stream. */
 export class Change {
   readonly id: string;
   /** Undefined if the plan is deleted. */
   readonly version: PlanVersion | undefined;
   /** Undefined if the plan is sold nowhere. */
   readonly sale: Sale | undefined;
-  /** Its counties, the first two digits of each, and the postal code of its state. */
+  /**
+   * The plan's county FIPS codes, their state prefixes, and its state's postal code, such as `48201`, `48`, and `TX`.
+   */
   readonly places: ReadonlySet<string>;
-  /** For each county, the positions of its rates. */
+  /** For each county, the indexes of the plan's `premiums` that apply there. */
   readonly #positions: ReadonlyMap<string, readonly number[]>;
 
   constructor(id: string, version: PlanVersion | undefined) {

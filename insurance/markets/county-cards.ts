@@ -16,21 +16,26 @@ import { gatherRates, prefetch } from './locality.ts';
 import { noYear } from './sale.ts';
 import { measureRateCard, type SharedCards, type StoredCard, type StoredRateCard } from './shared-cards.ts';
 
-/** The rate cards of one county and year. It watches no `plans`, because their shared cards name their counties. */
+/**
+ * The rate cards (what is needed to quote each plan) of one county and year. It needs no `Entry.plans`, because a
+ * changed plan's card in `SharedCards` already names the counties to update.
+ */
 export class CountyCards implements Entry {
   readonly #shared: SharedCards;
   readonly #county: string;
   readonly planYear: number;
   readonly #variants: Variants;
   readonly places: readonly string[];
-  /** In the order of their ids. For the whole country, maps would take several times the memory of the cards. */
+  /** Sorted by plan ID, for binary search. For the whole country, maps would take several times the cards' memory. */
   #cards: StoredRateCard[] = [];
   /** Whether a request may hold `#cards`, which then must not change. */
   #isListed = false;
-  /** While it is listed: the cards that most quotes price, and whose rates the other variants share. */
+  /**
+   * The cards of variant 01, to prefetch: most quotes price them, and other variants share their rates. Set by `list`.
+   */
   #standard: readonly StoredRateCard[] = [];
   #cardBytes = 0;
-  /** The standard variants of the plans that the load has left for later. */
+  /** The IDs of the standard variants (01) of the plans whose rarely quoted variants are not loaded yet. */
   readonly #standIns = new Set<string>();
   isStale = false;
   bytes = 0;
@@ -69,7 +74,7 @@ export class CountyCards implements Entry {
     });
     await this.#read(source, unread);
     await this.#read(source, this.#leaveForLater(rare));
-    // Frees the room that the list has kept for growing.
+    // Copying the array frees its spare capacity.
     this.#cards = this.#cards.slice();
   }
 
@@ -100,7 +105,10 @@ export class CountyCards implements Entry {
     });
   }
 
-  /** Returns those rare variants that cannot wait: a quote names a plan that lacks its standard variant as left out. */
+  /**
+   * Defers the rarely quoted variants of plans whose standard variant is loaded. Returns the others, which must be
+   * loaded now, because a quote reports a plan without a standard variant as left out.
+   */
   #leaveForLater(rare: readonly string[]): string[] {
     const ids = new Map(
       this.#listStandard().map(({ plan: { objectId } }) => [withoutVariant(objectId), objectId]),
@@ -116,7 +124,7 @@ export class CountyCards implements Entry {
     return this.#cards.filter(({ plan }) => plan.kind.variant === '01');
   }
 
-  /** Takes over a use of a card whose plan the county does not have yet. */
+  /** Adds a plan that the county lacks. Takes over the caller's reference to the card, and releases it if unneeded. */
   #put(plan: StoredCard, rates: readonly Rates[]): void {
     if (rates.length === 0 || (plan.planYear ?? noYear) !== this.planYear) {
       this.#shared.release(plan.objectId);
@@ -136,7 +144,7 @@ export class CountyCards implements Entry {
     this.#count(card, -1);
   }
 
-  /** Returns the cards for a change. */
+  /** Returns `#cards` for modification, after copying it if a request may hold it (copy on write). */
   #open(): StoredRateCard[] {
     if (this.#isListed) this.#cards = this.#cards.slice();
     this.#isListed = false;

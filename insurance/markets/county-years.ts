@@ -2,13 +2,16 @@ import type { Change } from './change.ts';
 import type { Entry, IndexSource, Source } from './entry.ts';
 import { countPlans, findPlans } from './find-plans.ts';
 
-/** A year's other plans are only known to exist. When all of these have left it, the entry must be loaded again. */
+/**
+ * The number of plan IDs to track for each year. If all tracked plans leave a year that had more, it is unknown whether
+ * the year still has plans, so the entry must be reloaded.
+ */
 const maxPlansOfYear = 16;
 
 /** The years for which plans are sold in a county. */
 export class CountyYears implements Entry {
   readonly #county: string;
-  /** Some plans of each year. */
+  /** The year of each tracked plan, by ID. */
   readonly plans = new Map<string, number>();
   readonly #years = new Map<number, { known: number; hasOthers: boolean }>();
   readonly places: readonly string[];

@@ -1,4 +1,4 @@
-/** Only quotes with drugs load these. No change of a plan affects them. */
+/** Cache entries for drug data. Quotes without drugs do not load them, and no change of a plan affects them. */
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { digestDrugNames, listDrugInsurers, readDrugLists, readDrugNames } from '../../src/store/drugs.ts';
@@ -25,7 +25,7 @@ export class StateDrugLists implements Entry {
       if (json === undefined) continue;
       const lists = openLists(JSON.parse(json));
       for (const [planId, list] of lists) this.byPlan.set(planId, list);
-      // An opened list has its own meaning for each of its terms.
+      // The 10,000 bytes are for the interpreted coverage terms, which each opened list keeps for itself.
       this.bytes += 2 * json.length + 100 * lists.size + 10_000 * new Set(lists.values()).size;
     }
   }

@@ -13,7 +13,9 @@ export interface Engines {
 export interface Source extends Engines {
   /** Undefined for the plans of all organizations. */
   readonly org: string | undefined;
-  /** The plans that the tail has delivered since the load began. The entry has those already; the load must skip them. */
+  /**
+   * The IDs of the plans that have changed since the load began. `apply` has handled them, so the load must skip them.
+   */
   readonly changed: Set<string>;
   /** Remembers where the plans that the index may lack are sold, so that each is read once and not for every county. */
   readonly unindexed: Sales;
@@ -23,13 +25,15 @@ export interface Source extends Engines {
 
 export type IndexSource = Omit<Source, 'changed' | 'unindexed'>;
 
-/** Something that is loaded once, and from then on kept current by the tail. */
+/** An entry of the in-memory market cache. It is loaded once, and then kept current from the change stream. */
 export interface Entry {
   /** An estimate of its memory, without shared plan cards; 0 if it is empty. Once loaded, only `apply` changes it. */
   readonly bytes: number;
-  /** `apply` gets the changes of plans that have one of these among their `Change.places`, or in their shared card. */
+  /**
+   * The counties or states to watch. `apply` gets a change if its `places`, or the plan's cached card, has one of them.
+   */
   readonly places: readonly string[];
-  /** It also gets those of these plans, by id. */
+  /** The IDs of further plans whose changes `apply` gets, wherever they are sold. */
   readonly plans?: Pick<ReadonlyMap<string, unknown>, 'has' | 'keys'>;
   /** Whether a change has left it unable to answer, so that it must be loaded again. */
   readonly isStale?: boolean;
@@ -37,11 +41,13 @@ export interface Entry {
   readonly isPartial?: boolean;
   load(source: Source): Promise<void>;
   /**
-   * Only for an entry whose load searches the index. If that was damaged, the entry lacks plans, but never has a wrong one.
-   * Resolves with true if the index has no more than the entry, which then need not be loaded again.
+   * Defined only if `load` uses the search index. If the index was damaged then, the entry lacks plans, but never has a
+   * wrong one. Resolves with true if the index has no more plans than the entry, which then need not be loaded again.
    */
   agreesWithIndex?(source: IndexSource): Promise<boolean>;
-  /** During the load, it gets every change. */
+  /**
+   * Applies a plan's change. While `load` runs, it is called for every change, not only for watched places and plans.
+   */
   apply(change: Change): void;
   /** Gives up what it shares with other entries. Requests that still hold the entry can read it. */
   release?(): void;

@@ -9,13 +9,16 @@ import type { IndexSource, Source } from './entry.ts';
 import { isSoldIn, noYear, toSale } from './sale.ts';
 import type { PlanVersion } from './shared-cards.ts';
 
-/** In one year, counting each variant. One search returns no more. */
+/** The maximum number of plans in a county and year, counting each variant. One search returns no more. */
 export const maxCountyPlans = 9_999;
-/** In all years together. A list sends their ids to Elasticsearch, which accepts 65,536 (`index.max_terms_count`). */
+/**
+ * The maximum number of plans in a county across all years. A list request sends their IDs to Elasticsearch, which
+ * accepts 65,536 (`index.max_terms_count`).
+ */
 export const maxPlansOfAllYears = 60_000;
 /** Bounds the memory that one load takes, whatever the size of the cache. */
 export const maxCardBytes = 128 * 1024 * 1024;
-/** A load holds two batches of stored plans in memory, and keeps other requests waiting for one. */
+/** Plans per read from Redis. A load holds two batches in memory, and blocks the event loop while it parses one. */
 const batchSize = 16;
 
 export class TooManyPlans extends Failure {
@@ -34,11 +37,11 @@ export const toBounds = ({ searchTimeoutMs, signal }: IndexSource): PageBounds =
 });
 
 /**
- * Calls `take` with the year of each plan that is sold in a county, apart from those in `source.changed`, and with whether
- * the index knows it to be one of the `rareVariants`.
+ * Calls `take` with the year of each plan that is sold in a county, apart from those in `source.changed`, and with
+ * whether the index knows it to be one of the `rareVariants`.
  *
- * The order matters. A plan that Redis does not list as unindexed is in the index by the time of the search, unless it
- * has changed since, and then the tail delivers it.
+ * Redis must be asked before the index. A plan that Redis does not list as unindexed is in the index by the time of the
+ * search, unless it has changed since, and then the change stream delivers it.
  */
 export async function findPlans(
   source: Source,
@@ -96,7 +99,7 @@ export async function readPlans(
   for (const [at, batch] of batches.entries()) {
     const stored = await next;
     signal.throwIfAborted();
-    // Redis reads the next plans while these are parsed. If `take` throws, nobody waits for them.
+    // Redis reads the next plans while these are parsed. `next` needs a `catch` in case `take` throws.
     next = read(batches[at + 1]);
     next.catch(() => {});
     for (const [index, id] of batch.entries()) {

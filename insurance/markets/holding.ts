@@ -14,12 +14,12 @@ import { Watchers } from './watchers.ts';
  * cards in memory. The entry answers meanwhile, and also if the index is unavailable.
  */
 const trustIndexMs = 600_000;
-/** A review lets the request that has caused it finish first. */
+/** The delay before a review starts, so that the request that triggered it can finish first. */
 const reviewAfterMs = 250;
 const retryReviewMs = 10_000;
-/** Longer than a long weekend. `evict` bounds the memory meanwhile. */
+/** An unused entry expires after this time, which outlasts a long weekend. `evict` bounds the memory meanwhile. */
 export const maxUnusedMs = 4 * 86_400_000;
-/** How long a signed-in caller's use protects an entry from those of anonymous callers. */
+/** For this long after a signed-in caller's use, an entry is evicted only if no unprotected entry is left. */
 const protectMs = 600_000;
 const maxAttempts = 3;
 const entryOverheadBytes = 1_024;
@@ -27,8 +27,8 @@ const entryOverheadBytes = 1_024;
 const maxEmptyEntries = 256;
 
 /**
- * Each lane loads one entry at a time. A state takes a second or so, for which no county waits. Declarations need only
- * Redis, so they never wait for an index that hangs.
+ * A queue that loads one entry at a time. States have their own, so that no county waits the second or so that a state
+ * takes. Declarations have their own because they need only Redis, and must not wait for a hanging index.
  */
 export type Lane = 'counties' | 'states' | 'declarations';
 
@@ -41,7 +41,7 @@ export interface Recipe {
 }
 
 interface Owner {
-  /** Resolves once the tail has delivered all that Redis had when it was called. */
+  /** Resolves once this process has applied all changes that Redis had at the time of the call. */
   catchUp(): Promise<unknown>;
   onLoaded(): void;
 }
@@ -49,7 +49,7 @@ interface Owner {
 interface Kept {
   readonly entry: Entry;
   readonly recipe: Recipe;
-  /** From then on, a use starts a review. */
+  /** After this time, the next use of the entry starts a review (see `trustIndexMs`). */
   reviewAtMs: number;
   review: Promise<void> | undefined;
   usedMs: number;
@@ -62,7 +62,10 @@ interface Load {
   isStale: boolean;
 }
 
-/** The entries of one organization. Only one lane shares cards, so no load uses a card that another has yet to confirm. */
+/**
+ * The market cache of one organization. Only the `counties` lane uses the shared `cards`, one load at a time, so no
+ * load reuses a card from another load that has not caught up with the change stream yet.
+ */
 export class Holding {
   readonly cards = new SharedCards();
   readonly #engines: Engines;
@@ -77,7 +80,7 @@ export class Holding {
   };
   #watchers = new Watchers();
   readonly #loads = new Set<Load>();
-  /** The sum of the kept entries, because every change of any organization asks for it. */
+  /** The total size of the cached entries. It is a running sum, because every change of any organization reads it. */
   #keptBytes = 0;
   #unindexed = new Sales();
 
@@ -119,7 +122,7 @@ export class Holding {
   load(recipe: Recipe, waiter: Demand): Promise<Entry> {
     const { key, lane } = recipe;
     const work = async (demand: Demand) =>
-      // A load of this key may have completed just as it was aborted.
+      // Check the cache again: an earlier load of this key may have completed just as it was aborted.
       this.find(key, demand.isAnonymous) ?? (await this.#loadUntilCurrent(recipe, false, demand));
     return this.#queues[lane].run(key, work, waiter);
   }
@@ -140,7 +143,7 @@ export class Holding {
     this.#keptBytes += this.#watchers.apply(change, formerPlaces);
   }
 
-  /** Drops an entry, or else what only loads need. Returns whether that has freed anything. */
+  /** Evicts one entry or, if there is none, the cache of unindexed plans. Returns whether that has freed anything. */
   evict(): boolean {
     const key = findLeastNeeded(this.#kept);
     if (key !== undefined) this.#drop(key);
@@ -160,7 +163,7 @@ export class Holding {
   clear(): void {
     for (const key of this.#kept.keys()) this.#drop(key);
     this.#unindexed = new Sales();
-    // A change that threw may have been counted in part.
+    // Reset the bookkeeping, too, because an `apply` that threw may have left it half updated.
     this.#keptBytes = 0;
     this.#watchers = new Watchers();
     for (const load of this.#loads) load.isStale = true;
@@ -192,7 +195,7 @@ export class Holding {
     this.#keptBytes -= entryOverheadBytes + entry.bytes;
   }
 
-  /** Returns the entry's one running review. Nobody has to wait for it. */
+  /** Starts a review of an entry, or returns the one that is running. The promise need not be awaited. */
   #startReview(kept: Kept): Promise<void> {
     if (kept.review !== undefined) return kept.review;
     const review = this.#review(kept).finally(() => {
@@ -217,7 +220,7 @@ export class Holding {
       return entry;
     };
     await setTimeout(reviewAfterMs, undefined, { ref: false });
-    // Loads for signed-in callers go first.
+    // Queue the review as anonymous, so that loads for signed-in callers go first.
     const nobody = { signal: new AbortController().signal, isAnonymous: true };
     await this.#queues[recipe.lane].run(`review ${recipe.key}`, work, nobody);
   }
@@ -232,7 +235,8 @@ export class Holding {
       this.#loads.add(load);
       try {
         await entry.load({ ...this.#engines, org: this.#org, changed, unindexed: this.#unindexed, signal });
-        // What was read may be ahead of the tail, which would then take the entry back in time.
+        // The load may have read plans that are newer than this process's position in the change stream. Catch up
+        // before the entry is used, or older changes would take it back in time.
         await this.#owner.catchUp();
         if (load.isStale || entry.isStale) continue;
         this.#keep(recipe, entry, demand.isAnonymous);

@@ -1,7 +1,10 @@
 import { Failure } from '../../src/lib/failure.ts';
 import { disconnected } from '../../src/lib/in-turns.ts';
 
-/** The first load after a large import can take longer. The client's retry continues with the plans not yet read. */
+/**
+ * How long a request waits for a load. The first load after a large import can take longer, and the client's retry then
+ * continues with the plans not yet read.
+ */
 const maxWaitMs = 20_000;
 
 /** Who wants a load: one request, or all that wait for it. */
@@ -32,9 +35,9 @@ class Job<Result> implements Demand {
 /**
  * Runs one load at a time, those of signed-in callers first. Requests for the same key share a load.
  *
- * Every load has a request that waits for it and holds a search slot, or is the one review of a kept entry. That bounds
- * the queue. When the last request gives up, a queued load is dropped. A running one is aborted, and that request waits
- * until it has stopped.
+ * Every load has a request that waits for it and counts against the limit on concurrent searches, or is the single
+ * background check of a cached entry. That bounds the queue. When the last request gives up, a queued load is dropped.
+ * A running one is aborted, and that request waits until it has stopped.
  */
 export class LoadQueue<Result> {
   /** The loads that a request can join, oldest first. */
@@ -89,7 +92,7 @@ export class LoadQueue<Result> {
     }
   }
 
-  /** Its key may belong to a later load by now. */
+  /** Stops requests from joining a job, unless its key already belongs to a later job. */
   #close(job: Job<Result>): void {
     if (this.#jobs.get(job.key) === job) this.#jobs.delete(job.key);
   }

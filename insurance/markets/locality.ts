@@ -1,6 +1,7 @@
 /**
- * A county's cards were made between the garbage of parsing its plans, so they lie scattered over a large heap. Among many
- * counties, a quote would spend half of its time waiting for memory. Nothing here changes an answer.
+ * Improves CPU cache locality. A county's rate cards are allocated amid the garbage from parsing its plans, so they lie
+ * scattered over a large heap. Among many counties, a quote would spend half of its time waiting for memory. Nothing
+ * here changes an answer.
  */
 import { inGroups } from '../../src/lib/groups.ts';
 import { ageBands } from '../rules/rating/premium.ts';
@@ -10,7 +11,7 @@ import type { RateCard } from '../rules/rating/rate-card.ts';
 const tablesPerBuffer = 32;
 const { length } = ageBands;
 
-/** Moves the tables of rates by age next to each other. Those that another county has gathered stay. */
+/** Copies the tables of rates by age into contiguous buffers, except those already moved for another county. */
 export function gatherRates(cards: readonly RateCard[]): void {
   const scattered = new Set(cards.flatMap(({ rates }) => rates.filter(({ byAge }) => isAlone(byAge))));
   for (const group of inGroups([...scattered], tablesPerBuffer)) {
@@ -26,10 +27,10 @@ export function gatherRates(cards: readonly RateCard[]): void {
 const isAlone = (table: Int32Array | undefined) =>
   table !== undefined && table.buffer.byteLength === table.byteLength;
 
-/** Written so that the compiler cannot drop the reads. */
+/** `prefetch` stores its sum here, so that the compiler cannot optimize its reads away. */
 const seen = new Int32Array(1);
 
-/** Brings cards into the processor's cache. Pricing waits for one after the other, but this loop for several at once. */
+/** Loads cards into the CPU cache. In this tight loop, the cache misses overlap; in pricing, they would add up. */
 export function prefetch(cards: readonly RateCard[]): void {
   let sum = 0;
   for (const { plan, rates } of cards) {

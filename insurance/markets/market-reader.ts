@@ -25,7 +25,7 @@ export interface Asker {
 
 interface ReaderDeps {
   readonly holding: Holding;
-  /** The number of the organization's last declaration. */
+  /** The sequence number of the organization's latest market declaration, which versions the cache keys. */
   readonly declarations: number;
   readonly asker: Asker;
   readonly acquireSlot?: ((isLoad: boolean) => Disposable) | undefined;
@@ -44,7 +44,7 @@ export class MarketReader {
     return (await this.#get(`years ${county}`, 'counties', () => new CountyYears(county))).list();
   }
 
-  /** Returns those years of a county that memory knows, and whether they are all. Loads nothing. */
+  /** Returns the plan years of a county that are in the cache, and whether the list is complete. Loads nothing. */
   knownYears(county: string): { readonly years: number[]; readonly areAll: boolean } {
     const entries = this.#deps.holding.listIn(county);
     const kept = entries.find((entry) => entry instanceof CountyYears);
@@ -63,7 +63,7 @@ export class MarketReader {
     const key = `cards ${county} ${planYear}`;
     const create = (isReview: boolean) =>
       new CountyCards(holding.cards, county, planYear, isReview ? 'all' : variants);
-    // The complete entry may be evicted at once, and another request may load a partial one again.
+    // Retry, because the complete entry may be evicted at once, and another request may load a partial one again.
     for (let attempt = 0; attempt < maxAttempts; attempt++) {
       const entry = await this.#get(key, 'counties', create);
       if (variants === 'common' || !entry.isPartial) return entry.list();
@@ -75,7 +75,7 @@ export class MarketReader {
 
   /** Returns the markets of the organization that this reader was opened for, as the quoting operations read them. */
   toMarkets(org: string): Markets {
-    // A new declaration changes the keys, and the former entries are evicted like any that nobody uses.
+    // A new declaration changes the cache keys, so outdated entries are no longer used, and are evicted in time.
     const { declarations, asker } = this.#deps;
     return {
       years: async (county) => (await this.years(county)).filter((year) => year !== noYear),
@@ -114,7 +114,7 @@ export class MarketReader {
     return this.#getDeclared('drug-names', () => new OrgDrugNames(org));
   }
 
-  /** An entry of declared data belongs to one count of declarations, and loads in their lane. */
+  /** Gets an entry of declared data. Its key includes `declarations`, so that any new declaration invalidates it. */
   #getDeclared<Kind extends Entry>(key: string, create: () => Kind): Promise<Kind> {
     return this.#get(`${key} ${this.#deps.declarations}`, 'declarations', create);
   }

@@ -12,7 +12,7 @@ import { type Asker, MarketReader } from './market-reader.ts';
 import type { PlanVersion } from './shared-cards.ts';
 
 /*
- * The markets that an API process keeps in memory.
+ * The markets that an API process keeps in memory. The "tail" is the process's reader of the change stream.
  *
  * Every entry shows the plans as they were at the tail's position. A load registers with the tail first, then reads,
  * and ends only when the tail has caught up with what it read. After that, the tail changes single plans in place.
@@ -45,7 +45,7 @@ export class Markets implements Follower {
   readonly maxBytes: number;
   /** The key `undefined` stands for the plans of all organizations, which admins can list. */
   readonly #tenants = new Map<string | undefined, Tenant>();
-  /** Undefined while the tail is lost. */
+  /** The revision up to which changes are applied. Undefined while the tail is lost. */
   #position: number | undefined;
   readonly #waiters = new Set<() => void>();
   readonly #prepared = new WeakMap<StreamEntry, Change>();
@@ -67,8 +67,9 @@ export class Markets implements Follower {
   /**
    * Returns a reader whose answers include every write up to `token`.
    *
-   * @param acquireSlot is called while the reader waits for a load, for a request that holds no slot yet. `isLoad` is
-   * false if the load happens in any case: a charge for it would set tribal members apart
+   * @param acquireSlot takes a concurrency slot while the reader waits for a load, for a request that holds none yet.
+   *   `isLoad` is false for the background load of rare variants, which happens anyway. Charging it to the rate limit
+   *   would single out tribal members, whose quotes need those variants
    * @throws {Failure} `unavailable`, or `malformed-parameter` for a token that no write has had
    */
   async open(
@@ -129,8 +130,8 @@ export class Markets implements Follower {
   }
 
   /**
-   * Reading a very large plan and applying it in one turn would keep other requests waiting. With `nextTurn`, the tail
-   * would wait for their calculations instead.
+   * Parses a very large plan ahead of `apply`, over several turns of the event loop, so that it does not block
+   * requests. It uses `setImmediate`, because `nextTurn` would queue the tail behind the requests' calculations.
    */
   prepare(entry: StreamEntry): Promise<void> | undefined {
     if (entry.bytes <= maxBytesAtOnce || this.#listHoldings(entry).length === 0) return undefined;
@@ -141,7 +142,7 @@ export class Markets implements Follower {
       this.#prepared.set(entry, new Change(entry.plan, version));
       await setImmediate();
     };
-    // `apply` meets the same fault, and reports it.
+    // Ignore an error here: `apply` runs into it again, and logs it.
     return read().catch(() => {});
   }
 
@@ -152,7 +153,7 @@ export class Markets implements Follower {
     if (holdings.length > 0) {
       try {
         const change = this.#prepared.get(entry) ?? new Change(entry.plan, toVersion(entry));
-        // The feed keeps the entry.
+        // Delete explicitly: the change feed still references the entry, so the WeakMap would not free the change.
         this.#prepared.delete(entry);
         for (const holding of holdings) holding.apply(change);
       } catch (error) {
@@ -244,7 +245,7 @@ export class Markets implements Follower {
         const { bytes } = holding;
         if (bytes > most) [largest, most] = [holding, bytes];
       }
-      // If it has only a running load, the end of that load frees the memory.
+      // If the organization has nothing to evict, its memory belongs to a running load, and is trimmed when that ends.
       if (largest === undefined || !largest.evict()) return;
       this.evictions += 1;
     }

@@ -24,14 +24,14 @@ export interface PricedCounty {
   readonly isDivided: boolean;
 }
 
-/** Each year takes a load. */
+/** Limits the plan years of one request, because each year is loaded separately. */
 const maxYears = 50;
 
 /**
  * Returns the plans that these people can buy at a place, with their costs; without people, all that are sold there.
  * Throws `Failure`.
  *
- * @param isWanted spares the pricing of other plans, which still count for `isDivided`
+ * @param isWanted selects the plans to price. The others still count for `isDivided`
  */
 export async function priceCounty(
   markets: MarketReader,

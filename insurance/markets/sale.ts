@@ -24,12 +24,12 @@ export const isSoldIn = (sale: Sale | undefined, county: string): sale is Sale =
 export const isSoldInState = ({ counties }: Sale, fips: string): boolean =>
   counties.startsWith(fips) || counties.includes(`,${fips}`);
 
-/** A shorter list of unindexed plans is read again for each load. Reading 20,000 ids takes a quarter of a second. */
+/** The list of unindexed plans is cached only from this length on. Reading 20,000 IDs takes a quarter of a second. */
 const minKeptIds = 1_000;
-/** A repair makes a plan pending without a change in the stream, so a kept list would lack it. */
+/** The cached list expires soon, because a repair marks a plan as unindexed without an event in the change stream. */
 const keepIdsMs = 10_000;
 
-/** The plans that the index may lack and their sales, with an estimate of their memory. */
+/** A map from plan IDs to `Sale` that estimates its memory. It can also cache the IDs of the unindexed plans. */
 export class Sales {
   readonly #sales = new Map<string, Sale | undefined>();
   #kept: { readonly ids: Set<string>; readonly untilMs: number } | undefined;
@@ -71,7 +71,7 @@ export class Sales {
    * Returns ids that include every plan whose changes the index may lack. A long list is kept for a few seconds, and
    * grows with `noteChange`.
    *
-   * @param changed the plans that the tail delivers while `read` runs
+   * @param changed the plans that the change stream delivers while `read` runs
    */
   async listIds(
     read: () => Promise<Set<string>>,

@@ -4,7 +4,7 @@ import type { Rates } from '../rules/rating/premium.ts';
 import { type BenefitTerms, type PlanCard, type RateCard, toPlanCard } from '../rules/rating/rate-card.ts';
 import { type Part, SharedParts } from './shared-parts.ts';
 
-/** A plan as Redis or the tail has delivered it. */
+/** A plan with its revision, as read from Redis or from the change stream. */
 export interface PlanVersion {
   readonly plan: Plan;
   readonly revision: number;
@@ -12,9 +12,9 @@ export interface PlanVersion {
 
 export interface StoredCard extends PlanCard {
   readonly revision: number;
-  /** Unlike `issuer`, only what the plan itself says. */
+  /** The plan's `issuer` property. Unlike the card's `issuer`, it has no fallback. */
   readonly statedIssuer: string | undefined;
-  /** Unlike `kind.market`, in the plan's own words. */
+  /** The plan's `market` property as written, whereas `kind.market` is normalized. */
   readonly statedMarket: string | undefined;
   /** Whether a list with `variant=standard` leaves it out. */
   readonly isOtherVariant: boolean;
@@ -29,20 +29,20 @@ export interface StoredRateCard extends RateCard {
 interface Shared {
   readonly card: StoredCard;
   readonly parts: readonly Part[];
-  /** Each of the card's rates in a list of its own. */
+  /** A one-element array for each item of `card.rates`, which rate cards share. */
   readonly singles: readonly (readonly Rates[])[];
-  /** For each of the card's rates: the rate card of the counties that have only those. */
+  /** For each item of `card.rates`, the rate card shared by the counties in which only that item applies. */
   readonly rateCards: (StoredRateCard | undefined)[];
-  /** Without the parts. */
+  /** The estimated memory of the card, without its shared `parts`. */
   readonly bytes: number;
   users: number;
 }
 
-/** Includes what quotes remember of a plan, such as the two lists of its expected costs. */
+/** The estimated base size of a card, including what quotes cache for it, such as its two lists of expected costs. */
 const cardBytes = 1_320;
 const rateCardBytes = 40;
 
-/** Plan cards in little memory. A plan has one card, however many counties use it, and cards share their equal parts. */
+/** A reference-counted pool of plan cards. All counties share one card for a plan, and cards share equal parts. */
 export class SharedCards {
   readonly #cards = new Map<string, Shared>();
   readonly #parts = new SharedParts();
@@ -57,8 +57,9 @@ export class SharedCards {
   }
 
   /**
-   * Adds a user to the card of this version, which replaces that of any other. A change finds its counties by that card, so
-   * only the tail may replace one: a load calls this only for plans that have none.
+   * Returns the card of this revision, and increments its reference count. It replaces the card of another revision.
+   * Only the change stream may cause that, because a change finds the counties to update by the old card. A load calls
+   * this only for plans without a card.
    */
   use({ plan, revision }: PlanVersion): StoredCard {
     const before = this.#cards.get(plan.objectId);
@@ -71,7 +72,7 @@ export class SharedCards {
     return shared.card;
   }
 
-  /** Adds a user to a card that `get` has just returned. */
+  /** Increments the reference count of a card that `get` has just returned. */
   useAgain(card: StoredCard): StoredCard {
     const shared = this.#cards.get(card.objectId);
     if (shared !== undefined) shared.users += 1;
@@ -87,7 +88,7 @@ export class SharedCards {
     this.#discard(shared);
   }
 
-  /** Returns a rate card of a card that is in use. Counties with one entry of rates get the same as others in their area. */
+  /** Pairs a pooled card with a county's rates. Counties with the same single item of `rates` share the result. */
   toRateCard(plan: StoredCard, rates: readonly Rates[]): StoredRateCard {
     const [only] = rates;
     const shared = this.#cards.get(plan.objectId);
@@ -112,10 +113,10 @@ export class SharedCards {
       { rates: card.rates, singles: card.rates.map((each) => [each]) },
       () => measureRates(card.rates),
     );
-    // Nobody else has the new card yet.
+    // The card is not shared yet, so it is safe to modify.
     const benefits = card.benefits as Record<string, BenefitTerms>;
     const codes = Object.keys(benefits);
-    // JavaScriptCore keeps the names once for all objects that have the same.
+    // Count the property names only once, because JavaScriptCore shares them among objects of the same shape.
     share(`codes ${codes}`, undefined, () => 160 * codes.length);
     for (const code in benefits)
       benefits[code] = share(JSON.stringify(benefits[code]), benefits[code] as BenefitTerms, measureTerms);
@@ -146,17 +147,17 @@ export class SharedCards {
   }
 }
 
-/** An object with more than 128 properties has its own table of names. */
+/** Estimates the memory of `benefits`. An object with more than 128 properties has its own table of names. */
 const measureBenefits = ({ length }: readonly string[]): number => length * (length > 128 ? 70 : 10);
 
-/** `JSON.stringify` would write typed arrays as objects, and slowly. */
+/** Replaces typed arrays with their hashes, because `JSON.stringify` would write them as objects, and slowly. */
 const toPlainRates = (rates: Rates) => ({
   ...rates,
   byAge: rates.byAge && Bun.SHA256.hash(rates.byAge, 'base64'),
   tobaccoByAge: rates.tobaccoByAge && Bun.SHA256.hash(rates.tobaccoByAge, 'base64'),
 });
 
-/** Includes the tariff that quotes derive from them. */
+/** Estimates the memory of a benefit's terms, including the `Tariff` that quotes derive from them. */
 const measureTerms = (terms: BenefitTerms): number => 450 + JSON.stringify(terms).length;
 
 function measureRates(rates: readonly Rates[]): number {

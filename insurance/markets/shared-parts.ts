@@ -10,15 +10,15 @@ const overheadBytes = 128;
 /** A longer key is replaced by its hash. */
 const maxKeyLength = 200;
 
-/** The variants of a plan have the same rates, and most benefits have the same terms as thousands of others. */
+/** Interns values: a plan's variants have the same rates, and most benefits have the terms of thousands of others. */
 export class SharedParts {
   readonly #parts = new Map<string, Part>();
   bytes = 0;
 
   /**
-   * Adds a user to a part.
+   * Returns the shared part for a value, and increments its reference count.
    *
-   * @param text equal only for equal values
+   * @param text the lookup key, which must be equal only for equal values
    * @param measure estimates the memory of a new part's value
    */
   use<Value>(text: string, value: Value, measure: (value: Value) => number): Part<Value> {

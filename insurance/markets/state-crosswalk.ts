@@ -2,7 +2,10 @@ import { type MarketName, readDeclaration } from '../../src/store/markets.ts';
 import { type Crosswalk, toCrosswalk } from '../rules/renewal/crosswalk.ts';
 import type { Entry, Source } from './entry.ts';
 
-/** The successors of the year before's plans in one state. It is apart from the declaration, which every quote loads. */
+/**
+ * A state's crosswalk, which maps the previous year's plans to their successors. It is cached separately from the rest
+ * of the declaration, which every quote loads.
+ */
 export class StateCrosswalk implements Entry {
   readonly #name: MarketName;
   rows: Crosswalk = new Map();

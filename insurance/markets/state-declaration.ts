@@ -24,7 +24,10 @@ export class StateDeclaration implements Entry {
   readonly places = [];
   #toMarket: ToMarket | undefined;
 
-  /** @param number that of the organization's last declaration, which this one is not newer than; 0 after a restore */
+  /**
+   * @param number the sequence number of the organization's latest declaration, so at least that of this declaration; 0
+   *   after a restore
+   */
   constructor(name: MarketName, number: number) {
     this.#number = number;
     this.#name = name;
@@ -40,7 +43,7 @@ export class StateDeclaration implements Entry {
       const sale = this.plans.get(id);
       return sale?.planYear === planYear && !isSoldIn(sale, county);
     };
-    // The cards are those of `CountyCards`.
+    // The cast is safe, because the cards come from `CountyCards`.
     const isNewer = (plan: PlanCard) => this.#number > 0 && (plan as StoredCard).revision > this.#number;
     this.#toMarket ??= checkAgainst(this.#declared, planYear, isSoldElsewhere, (declared, county, cards) =>
       confirmSource(declared, county, cards, isNewer),
@@ -59,7 +62,7 @@ export class StateDeclaration implements Entry {
 
     const statewide = listStatewidePlans(declared.benchmarkPlans ?? []);
     for (const id of statewide) this.plans.set(id, undefined);
-    // The changes so far were ignored, because it was not known yet which plans matter.
+    // `apply` has ignored all changes so far, because `plans` was empty. So `readPlans` must not skip those plans.
     source.changed.clear();
     await readPlans(source, [...statewide], (id, version) => this.plans.set(id, toSale(version?.plan)));
   }

@@ -41,7 +41,7 @@ export class StatePlans implements Entry {
     return [...this.plans.values()];
   }
 
-  /** Asks Redis before the index, for the same reason as `findPlans`. */
+  /** Asks Redis for the unindexed plans before it searches, so that a plan that is indexed in between is not missed. */
   async load(source: Source): Promise<void> {
     const { store, search, org, unindexed } = source;
     const unindexedIds = await readUnindexed(store, org);
@@ -62,7 +62,9 @@ export class StatePlans implements Entry {
     });
   }
 
-  /** The index also finds plans that the load leaves out, so no count can tell. */
+  /**
+   * Always asks for a reload. Counts cannot be compared, because the index also finds plans that the load leaves out.
+   */
   async agreesWithIndex(): Promise<boolean> {
     return false;
   }

@@ -1,10 +1,10 @@
 import type { Change } from './change.ts';
 import type { Entry } from './entry.ts';
 
-/** An estimate for one entry's place in the set of one plan. */
+/** The estimated memory for one cache entry watching one plan. */
 const bytesPerWatch = 32;
 
-/** Finds the entries that a change affects, so that the others in memory cost a write nothing. */
+/** Finds the cache entries that a change affects, so that the cost of a write does not grow with the other entries. */
 export class Watchers {
   readonly #byPlace = new EntrySets();
   readonly #byPlan = new EntrySets();
@@ -30,7 +30,7 @@ export class Watchers {
   /**
    * Applies a change to the entries that have the plan or may gain it. Returns by how many bytes they have grown.
    *
-   * @param formerPlaces those of the plan's card in memory
+   * @param formerPlaces the counties in which the plan was sold before the change, according to its cached card
    */
   apply(change: Change, formerPlaces: Iterable<string>): number {
     const affected = new Set(this.#byPlan.get(change.id));
@@ -50,7 +50,7 @@ export class Watchers {
 
 class EntrySets {
   readonly #sets = new Map<string, Set<Entry>>();
-  /** The sum of all sets. */
+  /** The total size of all sets. */
   size = 0;
 
   get(key: string): Iterable<Entry> {

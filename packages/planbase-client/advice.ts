@@ -10,7 +10,7 @@ export interface SearchAdvice {
 export function readAdvice({ headers }: Pick<Response, 'headers'>): SearchAdvice {
   // Within a string, a backslash comes before each quotation mark and backslash (RFC 9651 §3.3.3).
   const strings = (headers.get('search-advice') ?? '').matchAll(/"((?:[^"\\]|\\.)*)"?/g);
-  // Below `/v1/elastic`, advice is a warning. Those of a proxy have another name.
+  // Under `/v1/elastic`, advice comes in the `Warning` header. A proxy's warnings name another agent than `planbase`.
   const warnings = (headers.get('warning') ?? '').matchAll(/299 planbase "([^"]*)"/g);
   return {
     advice: Array.from([...strings, ...warnings], ([, text = '']) => text.replaceAll(/\\(.)/g, '$1')),

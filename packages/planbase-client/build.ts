@@ -20,7 +20,7 @@ const program = ts.createProgram([join(import.meta.dir, 'index.ts')], {
 const { diagnostics } = program.emit();
 if (diagnostics.length > 0) throw new Error(ts.formatDiagnostics(diagnostics, ts.createCompilerHost({})));
 
-/** The undo must share the client's modules, or its errors would be of another class. */
+/** Keeps the client's modules out of the `undo.js` bundle, which would otherwise get its own `PlanbaseError` class. */
 const keepClientOutside: Bun.BunPlugin = {
   name: 'keep the client outside',
   setup(build) {

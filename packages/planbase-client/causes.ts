@@ -15,7 +15,7 @@ export function explainCertificate(server: string, error: unknown): string | und
   return cause ? explainCertificate(server, cause) : undefined;
 }
 
-/** A browser does not tell a page whether the network or CORS made a request fail. */
+/** Explains a missing response. It may mention CORS, which a browser does not distinguish from a network failure. */
 export function explainSilence(origin: string): string {
   const page = Object(globalThis).location?.origin ?? origin;
   const advice = page === origin ? '' : ` If it is running, check that its CORS_ORIGINS has ${page}.`;
@@ -23,7 +23,8 @@ export function explainSilence(origin: string): string {
 }
 
 /**
- * `fetch` sends no token on to another origin, and turns a POST into a GET after most redirects.
+ * Returns a message if a redirect explains an error response. `fetch` does not forward a token to another origin, and
+ * turns a POST into a GET after most redirects.
  *
  * @param response as `fetch` returned it
  */

@@ -36,7 +36,7 @@ export class ChangeSet {
     return this.#newest === 0 ? {} : { 'change-token': String(this.#newest) };
   }
 
-  /** The responses to concurrent writes arrive in any order. */
+  /** Remembers the highest `Change-Token`, because the responses to concurrent writes arrive in any order. */
   noteWrite({ headers }: Response): void {
     this.#newest = Math.max(this.#newest, Number(headers.get('change-token')));
   }

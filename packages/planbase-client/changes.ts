@@ -3,7 +3,7 @@ import { take } from './error.ts';
 
 export type ChangesQuery = Omit<Query<'/v1/changes'>, 'since'> & { readonly since?: string | undefined };
 
-/** If a gateway hides `Change-Token`, a page of changes still has its position in `Link`. */
+/** Returns a response's position in the change feed: from `Change-Token`, or from `Link` if a gateway hides that. */
 export const toPosition = ({ response }: { response: Response }) =>
   response.headers.get('change-token') ?? response.headers.get('link')?.match(/since=(\d+)/)?.[1];
 
@@ -17,7 +17,7 @@ export async function readHead(http: Http): Promise<number> {
 
 /** Yields every change up to now. Iterate it again for later ones. Throws `too-old` if the position has expired. */
 export class Changes implements AsyncIterable<Schemas['Change']> {
-  /** Where the changes continue. It passes a change only when the loop asks for the next one. */
+  /** The position to resume from. It moves past a change only when the caller's loop asks for the next one. */
   since: string | undefined;
   readonly #http: Http;
   readonly #query: Query<'/v1/changes'>;
@@ -38,10 +38,11 @@ export class Changes implements AsyncIterable<Schemas['Change']> {
         yield change;
         this.since = change.position;
       }
-      // With `Link` alone, there is no head at which to stop.
+      // The position in `Link` is not used: if a gateway hides `Change-Token`, `readHead` cannot say where to stop.
       this.since = result.response.headers.get('change-token') ?? this.since;
       if (this.since === since) return;
-      // The changes of other organizations leave pages empty, and may never stop moving the position.
+      // Stop at the store's newest revision. An empty page is not the end, because it may cover only the changes of
+      // other organizations, and their writes could move the position forever.
       head ??= await readHead(this.#http);
       if (Number(this.since) >= head) return;
     }

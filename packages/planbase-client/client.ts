@@ -14,7 +14,7 @@ import { type Auth, cacheTokens, type Fetch } from './tokens.ts';
 import { Call, type Settings, type Transport } from './transport.ts';
 
 export interface Options extends Settings {
-  /** Of the API, without `/v1`. It may have a path. */
+  /** The base URL of the API, without `/v1`. It may have a path. */
   readonly url: string;
   /** A token, client credentials, or a function that returns a new token. Public plans need none. */
   readonly auth?: Auth | undefined;
@@ -74,7 +74,7 @@ export class Planbase {
   /** Returns a client whose writes form one change set, and whose reads and searches see them. */
   change(options: ChangeOptions & Settings = {}): Planbase & { readonly id: string } {
     const change = new ChangeSet(options);
-    // A change that is begun from another one does not inherit its name or its person.
+    // A change set that is started from another one does not inherit its `reason` or `onBehalfOf`.
     const cleared = this.#change && { reason: undefined, onBehalfOf: undefined };
     const known = pickOptions(options);
     const transport = { ...this.with({ ...cleared, ...known }).#transport };
@@ -114,7 +114,7 @@ export class Planbase {
   ): Promise<Schemas['TransactionResult']> {
     const known = pickOptions(options);
     const { isDryRun, updatesBenchmark } = { ...this.#transport, ...known };
-    // The API judges the other properties, so a misspelled `isDryRun` writes nothing.
+    // Unknown options go into the body, where the API rejects them. So a misspelled `isDryRun` writes nothing.
     const others = Object.fromEntries(
       Object.entries(options).filter(([name]) => !optionNames.includes(name)),
     );
@@ -124,7 +124,7 @@ export class Planbase {
       writes: [...writes],
     };
     const params = { query: isDryRun ? { isDryRun } : {}, header: toKeyHeader(options) };
-    // The body has that option now, so there is nothing left to refuse.
+    // `updatesBenchmark` is in the body now. It is cleared as a call option, because `toOptionHeaders` would throw.
     return take(this.http.POST('/v1/transactions', { ...known, updatesBenchmark: false, params, body }));
   }
 

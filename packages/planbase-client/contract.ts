@@ -4,7 +4,7 @@ import type { components, paths } from './generated/types.ts';
 export type Schemas = components['schemas'];
 export type Plan = Schemas['Plan'];
 
-/** Every operation. The second type argument leaves out event streams. */
+/** The typed openapi-fetch client for all operations. The second type argument leaves out event streams. */
 export type Http = Client<paths, `application/${string}`>;
 
 export type Query<Path extends keyof paths> = paths[Path] extends {

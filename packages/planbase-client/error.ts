@@ -60,15 +60,15 @@ export function toError(status: number, body: unknown): PlanbaseError {
     .filter((fault) => fault.detail !== detail)
     .slice(0, 3)
     .map((fault) => `\n  ${fault.pointer} ${fault.detail}`);
-  // The contract lists the types.
+  // The cast holds because `ErrorCode` includes the contract's problem types.
   const code = type.slice(prefix.length) as ErrorCode;
   return new PlanbaseError(code, detail + faults.join(''), { status, problem });
 }
 
 /**
- * Returns a copy of an error, with `mayBeStored`. Calls share the error of a token's renewal, so each needs its own.
- *
- * @param otherCode for anything but a PlanbaseError
+ * Returns a copy of an error with `mayBeStored` set. It copies because concurrent calls can share one error object,
+ * from a failed token renewal.
+ * @param otherCode the code to use if `cause` is not a PlanbaseError
  */
 export function toDoubt(cause: unknown, otherCode: ErrorCode, write?: Request): PlanbaseError {
   const known = cause instanceof PlanbaseError ? cause : new PlanbaseError(otherCode, String(cause));
@@ -84,7 +84,7 @@ export function toDoubt(cause: unknown, otherCode: ErrorCode, write?: Request): 
   return error;
 }
 
-/** The errors of refusals about which the client knows more than their body says: a doubt, or a wrong URL. */
+/** Errors that say more than the body of their response: that the write may be stored, or that the URL is wrong. */
 export const knownErrors = new WeakMap<Response, PlanbaseError | undefined>();
 
 /** Returns undefined unless the body is JSON. Leaves it for others to read. */
@@ -93,7 +93,7 @@ export function readJson(response: Response): Promise<unknown> {
   return copy.json().catch(() => undefined);
 }
 
-/** Leaves the body for others to read. */
+/** Returns the error for a failed response, without consuming its body. */
 export async function readError(response: Response): Promise<PlanbaseError> {
   return knownErrors.get(response) ?? toError(response.status, await readJson(response));
 }
@@ -108,6 +108,6 @@ export interface Result<Body> {
 export async function take<Body>(result: Result<Body> | Promise<Result<Body>>): Promise<Body> {
   const { data, error, response } = await result;
   if (!response.ok) throw knownErrors.get(response) ?? toError(response.status, error);
-  // Only a 204 has none.
+  // Only a 204 response has no `data`.
   return data as Body;
 }

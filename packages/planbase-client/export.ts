@@ -25,7 +25,7 @@ export const storedPlans: ExportFormat<Schemas['PlanAtRevision']> = {
   fromChange: (stored) => stored,
 };
 
-/** How often in a row a response may bring nothing new. */
+/** The export fails after this many consecutive responses without progress. */
 const maxAttempts = 5;
 const retryDelayMs = 300;
 
@@ -64,8 +64,8 @@ export class Export<Item extends { readonly plan: Plan }> implements AsyncIterab
   }
 
   /**
-   * Continues after the last mark whenever a response breaks off, so it may repeat a plan. Leaves out one that changes
-   * before its turn: the changes have it.
+   * Reads the export stream. If a response breaks off, it resumes at the last checkpoint (`ExportMark`), so it may
+   * repeat a plan. A plan that changes before the export reaches it is left out, and comes from `readChanges`.
    */
   async *readPlans(): AsyncGenerator<Item> {
     this.since = undefined;
@@ -93,7 +93,7 @@ export class Export<Item extends { readonly plan: Plan }> implements AsyncIterab
   async readHead(): Promise<number> {
     const head = await readHead(this.#http);
     if (head >= 0) return head;
-    // Without the header, the first mark of a new export has the revision.
+    // A gateway has hidden `Change-Token`, so take the revision from the first checkpoint of a new export.
     for await (const line of readLines(await this.#open(undefined))) {
       const marked = Number(toHead(JSON.parse(decoder.decode(line))));
       if (marked >= 0) return marked;
@@ -101,7 +101,7 @@ export class Export<Item extends { readonly plan: Plan }> implements AsyncIterab
     throw new PlanbaseError('incomplete-export', 'The export is incomplete.');
   }
 
-  /** Continues after the plans, or after the last call, and ends with exactly this revision. */
+  /** Yields the changes since `readPlans` began, or since the last call, up to and including the revision `head`. */
   async *readChanges(head: number): AsyncGenerator<Item | Deletion> {
     for (let attempts = 0; this.#reached < head; ) {
       const since = this.#reached;
@@ -138,11 +138,11 @@ export class Export<Item extends { readonly plan: Plan }> implements AsyncIterab
   }
 }
 
-/** Like the API, it takes a year as text, and a single value without a list. */
+/** Whether a value passes a filter. As in the API, a year may be a string, and a single value needs no array. */
 function allows(filter: readonly unknown[] | undefined, value: unknown): boolean {
   const values = [filter ?? []].flat();
   return values.length === 0 || values.some((each) => each === value || Number(each) === value);
 }
 
-/** A mark's token begins with the `Change-Token` of its export, which a gateway may hide. */
+/** Returns the export's `Change-Token` from the start of a checkpoint's token, in case a gateway hides the header. */
 const toHead = (mark: Schemas['ExportMark'] | undefined) => mark?.token?.split('.')[0];

@@ -26,8 +26,9 @@ export class FirstWrite {
       isStored = response.ok;
       return response;
     } finally {
-      // A refused write has not used the key, so its correction gets it. So does the write after one that may be stored:
-      // it may be a second try with another body, such as a repeated `update`, which must not be applied, too.
+      // Free the key for the next write. After a refusal, the key is unused, so the corrected write can have it. After
+      // an unknown outcome, the next write may be a retry with another body, such as a repeated `update`, and the
+      // shared key keeps the API from applying both.
       if (!isStored) this.#byScope.delete(scope);
     }
   }
@@ -37,8 +38,8 @@ export class FirstWrite {
 const toScope = (path: string): string => /^(\/[^/?]+){2,3}/.exec(path)?.[0] ?? path;
 
 /**
- * Leaves out `If-Match`, so that a repeat after reading the plan again cannot apply a second time. Like the API, it
- * ignores the order of properties.
+ * Returns a fingerprint that identifies repeats of a request. It leaves out `If-Match`, so that a repeat after reading
+ * the plan again cannot apply a second time. Like the API, it ignores the order of properties.
  */
 async function describe(request: Request): Promise<string> {
   return `${request.method} ${request.url} ${toSortedJson(await request.clone().text())}`;

@@ -16,23 +16,23 @@ import { outageStatuses, sleep, toDelayMs } from './retries.ts';
 import type { Settings } from './transport.ts';
 
 export interface FollowOptions extends Omit<ChangesQuery, 'limit'>, Settings {
-  /** Gets each error that is waited out. If it throws, the loop does. */
+  /** Called with each error after which the feed reconnects. If it throws, the caller's loop throws. */
   readonly onOutage?: (error: PlanbaseError) => void;
   /**
-   * Gets the position of an idle stream, so that a saved one does not expire while nothing changes. The loop waits for
-   * it, and has handled all changes up to that position. If it throws, the loop does.
+   * Called with the position of an idle stream, so that a saved one does not expire while nothing changes. The loop
+   * waits for it, and has handled all changes up to that position. If it throws, the loop throws.
    */
   readonly onHeartbeat?: (position: string) => unknown;
 }
 
 export interface Feed extends AsyncIterable<Schemas['Change']> {
-  /** Where the changes continue. It passes a change only when the loop asks for the next one. */
+  /** The position to resume from. It moves past a change only when the caller's loop asks for the next one. */
   since: string | undefined;
 }
 
 interface FeedEvent {
   readonly position: string;
-  /** A heartbeat has none. */
+  /** Absent if the event is a heartbeat. */
   readonly change?: Schemas['Change'];
 }
 
@@ -61,7 +61,7 @@ async function* readThroughOutages(
   let hasConnected = false;
   for (let failures = 0; ; failures++) {
     try {
-      // The next connection may reach a process with another interval.
+      // Each connection measures the heartbeat interval anew, because it may reach a process with another setting.
       const pause = new HeartbeatPause();
       const settings = { signal, pause };
       const body = await open(planbase.with(settings), { ...options, since: feed.since });

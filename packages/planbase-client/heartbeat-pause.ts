@@ -1,6 +1,6 @@
 /** An idle stream is silent between its heartbeats, and `FEED_HEARTBEAT_MS` can be up to 25 seconds. */
 const maxPauseMs = 30_000;
-/** Half of the least `FEED_HEARTBEAT_MS`. */
+/** An event that comes sooner than this counts as already buffered. It is half the minimum `FEED_HEARTBEAT_MS`. */
 const minWaitMs = 50;
 
 /** How long one connection to the change feed may be silent. */
@@ -8,7 +8,7 @@ export class HeartbeatPause {
   #longestGapMs = 0;
   #lastArrivalMs = performance.now();
 
-  /** Twice the longest time that a heartbeat took. The last one would not do, because it is short after a late one. */
+  /** Twice the longest gap before a heartbeat. The latest gap would mislead: it is short after a delayed heartbeat. */
   get allowedMs(): number {
     return this.#longestGapMs === 0 ? maxPauseMs : Math.min(2 * this.#longestGapMs, maxPauseMs);
   }

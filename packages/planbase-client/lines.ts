@@ -1,6 +1,6 @@
 const lineFeed = 0x0a;
 
-/** Leaves out blank lines, and a last one that was cut. */
+/** Yields the lines of a stream. Skips empty lines, and a last line that has no line feed. */
 export async function* readLines(body: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
   const reader = body.getReader();
   let begun: Uint8Array = new Uint8Array();

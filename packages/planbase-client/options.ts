@@ -8,7 +8,7 @@ export interface CallOptions extends Settings, Omit<ChangeOptions, 'id'> {
   readonly idempotencyKey?: string | undefined;
 }
 
-/** JavaScript can also give those of `transact` to any other call. */
+/** Adds the options of `transact`, because untyped callers can pass them to any call. */
 export interface KnownOptions extends CallOptions {
   readonly isDryRun?: boolean | undefined;
   readonly updatesBenchmark?: boolean | undefined;
@@ -45,7 +45,7 @@ export const mergeHeaders = (...all: Settings['headers'][]): Record<string, stri
       .map(([name, value]) => [name.toLowerCase(), value]),
   );
 
-/** Returns the headers for a request's options. Throws rather than let it write without one of them. */
+/** Returns the headers for a request's options. Throws if a write has an option that only `transact` supports. */
 export function toOptionHeaders(options: KnownOptions, kind: RequestKind): Record<string, string> {
   if (kind === 'read') return {};
   const refused = ofTransactions.find((name) => options[name]);

@@ -12,7 +12,8 @@ const resultProperties: Readonly<Record<string, string>> = {
 };
 
 /**
- * A gateway may hide `Change-Token`, so the form of the response has to do without it.
+ * Whether a 2xx response to a write comes from Planbase. A gateway may hide `Change-Token`, so a response without that
+ * header is judged by its status, other headers, and body.
  *
  * @param path below the API's URL
  */
@@ -22,7 +23,7 @@ export async function isOwnSuccess(method: string, path: string, response: Respo
   if (resource === 'imports') return status === 200 && /ndjson/.test(headers.get('content-type') ?? '');
   if (headers.has('change-token')) return true;
   if (method === 'DELETE' || classify(method, path) === 'declaration') return status === 204;
-  // A plan that is not returned still has its revision, unless an undo has deleted it.
+  // A write that returns no plan still has the revision as its ETag, except for an undo that deleted the plan.
   if (status === 204 && resource === 'plans')
     return /"\d+(-[a-z]+)?"/.test(headers.get('etag') ?? '') || path.endsWith('/undo');
   const property = resultProperties[resource];
@@ -31,15 +32,16 @@ export async function isOwnSuccess(method: string, path: string, response: Respo
 }
 
 /**
- * Whether a refusal also holds for the earlier attempts of a write. The commit looks at the idempotency key first, so
- * none of them is stored yet. But one may still wait in a proxy, and only an outdated revision is sure to refuse it, too.
+ * Whether a refusal proves that no earlier attempt of the write is stored, or ever will be. The server checks the
+ * idempotency key first, so no attempt is stored yet. But one may still wait in a proxy, and it is only certain to be
+ * refused as well if the reason is an outdated revision.
  */
 export function refusesAllAttempts({ headers }: Request, path: string, { code }: PlanbaseError): boolean {
   const hasRevision = toResource(path) === 'transactions' || /\d/.test(headers.get('if-match') ?? '');
   return hasRevision && code === 'precondition-failed';
 }
 
-/** Follows the response to an import. Behind some proxies, a cut response ends like a complete one. */
+/** Counts the results of an import, because behind some proxies a truncated response ends like a complete one. */
 export class ImportResults {
   readonly #decoder = new TextDecoder();
   #missing = 0;
@@ -60,7 +62,7 @@ export class ImportResults {
     for (const text of lines.filter((line) => line !== '')) {
       const { line, status } = JSON.parse(text);
       if (line === undefined) continue;
-      // With these, Planbase itself says that it ends the import early.
+      // With these statuses, Planbase itself ends the import early, so no more results are expected.
       this.#missing = [401, 408, 503].includes(status) ? 0 : this.#missing - 1;
     }
   }

@@ -9,7 +9,7 @@ export function readPages<Path extends '/v1/plans' | '/v1/revisions'>(
   return planbase.pages(path, query);
 }
 
-/** Programs for 1.5.0 may rely on it that no parameter of the list is a boolean. */
+/** Programs written for 1.5.0 may assume that no query parameter of `GET /v1/plans` is a boolean. */
 export const toRecord = (
   query: NonNullable<paths['/v1/plans']['get']['parameters']['query']>,
 ): Record<string, string | number | readonly (string | number)[] | undefined> => query;

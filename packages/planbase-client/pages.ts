@@ -8,7 +8,7 @@ export type PagedPath = '/v1/plans' | '/v1/revisions' | '/v1/manifest' | '/v1/de
 export type Page<Path extends PagedPath> =
   paths[Path]['get']['responses'][200]['content']['application/json'];
 
-/** The same as `Query`. It refers only to these paths, so that a new path of the API leaves the signatures below as they are. */
+/** `Query`, restricted to the paged paths, so that adding a path to the API does not change the signatures below. */
 export type PageQuery<Path extends PagedPath> = Pick<paths, PagedPath>[Path] extends {
   get: { parameters: { query?: infer Given } };
 }

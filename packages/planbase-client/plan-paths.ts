@@ -3,7 +3,10 @@ import type { Plan } from './contract.ts';
 
 type ItemOf<Value> = Value extends readonly (infer Item)[] ? Item : NonNullable<Value>;
 
-/** One member for each property at any depth, with the type of its value, or of its items. A map allows any name. */
+/**
+ * A union of `{ path, value }` for every property at any depth. For a list, `value` is the type of its items. A map
+ * allows any name.
+ */
 type Entry<Node, Prefix extends string> = Node extends object
   ? {
       [Name in keyof Node & string]-?:

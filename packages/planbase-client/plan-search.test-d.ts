@@ -34,10 +34,10 @@ export async function findParts({ plans }: Planbase): Promise<StoredPlan[]> {
 }
 
 export async function misspell({ plans }: Planbase): Promise<void> {
-  // @ts-expect-error: the path
+  // @ts-expect-error: the path is misspelled
   await plans.search({ query: { range: { 'planCostShares.deductable': { lt: 1 } } } });
-  // @ts-expect-error: the map
+  // @ts-expect-error: `custom` is misspelled
   await plans.search({ sort: [{ 'costum.starRating': 'asc' }] });
-  // @ts-expect-error: the clause
+  // @ts-expect-error: the clause is misspelled
   await plans.search({ query: { trem: { state: 'TX' } } });
 }

@@ -12,7 +12,7 @@ export interface PlanHit<Found = Plan> extends Pick<Schemas['PlanSearchHit'], 's
   /** A write with this revision fails if the plan has changed since. */
   revision: number;
   score: number | null;
-  /** In Elasticsearch's shape, by the name or the path of each `nested`. */
+  /** The matching nested objects in Elasticsearch's format, by the name or the path of each `nested` query. */
   inner_hits?: Record<string, { hits: Schemas['PlanSearchHits'] }>;
 }
 

@@ -39,7 +39,7 @@ async function takeStored<Body>(
 ): Promise<{ plan: Body; revision: number }> {
   const plan = await take(result);
   const { status, headers } = result.response;
-  // A proxy may have made the tag weak.
+  // Read only the digits, because a proxy may have turned the ETag into a weak one (`W/"7"`).
   const [digits] = headers.get('etag')?.match(/\d+/) ?? [];
   if (digits !== undefined) return { plan, revision: Number(digits) };
   const error = new PlanbaseError(
@@ -58,11 +58,14 @@ const isObject = (value: unknown): value is object => typeof value === 'object' 
 const contains = (whole: unknown, part: object): boolean =>
   whole === part || (isObject(whole) && Object.values(whole).some((value) => contains(value, part)));
 
-/** Programs from before plans had `custom` may use that name in a report. */
+/**
+ * Whether a property could belong to a patch. `custom` counts only as an object, because the edit callback of a program
+ * from before plans had `custom` may return unrelated data under that name.
+ */
 const isPatchProperty = (name: string, value: unknown): boolean =>
   name === 'custom' ? isObject(value) && !Array.isArray(value) : planProperties.includes(name);
 
-/** Unlike a list or a report, a patch has another value for one of a plan's properties. */
+/** Whether an edit callback seems to have returned a partial plan: an object with a new value for a plan property. */
 const looksLikePatch = (returned: object, plan: Readonly<Record<string, unknown>>): boolean =>
   !contains(plan, returned) &&
   Object.entries(returned).some(
@@ -91,7 +94,7 @@ export class Plans {
     this.#signal = signal;
   }
 
-  /** Reads the current plan, past all caches. Throws `not-found` if there is none. */
+  /** Reads the current plan, bypassing all caches. Throws `not-found` if there is none. */
   get(objectId: string, settings?: Settings): Promise<StoredPlan>;
   // The signatures without settings keep these methods usable as callbacks of `map`, which passes an index.
   get(objectId: string): Promise<StoredPlan>;
@@ -156,7 +159,7 @@ export class Plans {
     edit: Edit,
     options: Partial<Omit<Precondition, 'idempotencyKey'>> = {},
   ): Promise<StoredPlan> {
-    // A repeat would edit the result of the first call, which is another write.
+    // A repeated call would edit the result of the first, and so send a different write with the same key.
     if (pickOptions(options).idempotencyKey !== undefined)
       throw new TypeError('This call has no option idempotencyKey. Use patch instead.');
     for (let restarts = 0; ; restarts++) {
@@ -164,7 +167,7 @@ export class Plans {
       const plan = await applyEdit(stored.plan, edit);
       const init = toInit(objectId, { ...options, revision: options.revision ?? stored.revision });
       const result = await this.#http.PUT(path, { ...init, body: plan });
-      // A proxy may send a 412 of its own after the plan is stored.
+      // Check the problem type, not the status: a proxy may send its own 412 after the plan is stored.
       const isOutdated = result.error?.type === 'urn:planbase:problem:precondition-failed';
       if (!isOutdated || restarts === maxRestarts || options.revision !== undefined)
         return { ...(await takeStored(result)), plan };

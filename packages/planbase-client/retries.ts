@@ -2,7 +2,10 @@
 
 export const outageStatuses: readonly number[] = [408, 429, 502, 503, 504];
 
-/** A `keyed` write takes an idempotency key. A declaration states a result, so it needs none. */
+/**
+ * Decides how a request is retried. A `keyed` write takes an idempotency key. A `declaration` (of a market or of drug
+ * data) is idempotent, so it needs none. A request of the kind `once` is not retried during an outage.
+ */
 export type RequestKind = 'read' | 'keyed' | 'declaration' | 'once';
 
 /** Returns `plans` for `/v1/plans/gold`. */
@@ -40,7 +43,7 @@ export async function sleep(ms: number, signal?: AbortSignal): Promise<void> {
   });
 }
 
-/** Short enough to type. Pages that are served without TLS also lack `randomUUID`. */
+/** Returns a random ID that is short enough to type. It also avoids `randomUUID`, which pages without TLS lack. */
 export const newId = (): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(8)), (byte) => byte.toString(16).padStart(2, '0')).join(
     '',

@@ -19,7 +19,7 @@ export interface SearchOptions extends Settings {
 
 type Search = (request: Schemas['SearchRequest'], overrides?: SearchOptions) => Promise<SearchResult>;
 
-/** How long a `break` waits for its cursor to be closed. */
+/** How long a loop over `hits` that exits early waits for its cursor to be closed. */
 const closeDeadlineMs = 2_000;
 
 export async function sendSearch(
@@ -76,7 +76,7 @@ export async function* readHits(
 
 /** Ignores any error, because the cursor also expires by itself, and version 1.3.0 refuses `closeCursor`. */
 async function closeCursor(search: Search, request: Schemas['SearchRequest']): Promise<void> {
-  // The loop's own signal may be what has ended it.
+  // Use a fresh signal, because the caller's may already be aborted.
   const { signal } = new AbortController();
   const overrides = { retries: 0, deadlineMs: closeDeadlineMs, signal, onAdvice: undefined };
   await search({ ...request, closeCursor: true }, overrides).catch(() => {});

@@ -9,7 +9,7 @@ export type Token = string | { readonly token: string; readonly expiresInS?: num
 /** @param refused the last token, if the API has answered it with 401 */
 export type NewToken = (refused?: string) => Token | Promise<Token>;
 
-/** RFC 6749 §4.4. */
+/** The settings of the OAuth 2.0 client credentials grant (RFC 6749 §4.4). */
 export interface ClientCredentials {
   readonly tokenUrl: string;
   readonly clientId: string;
@@ -21,16 +21,15 @@ export interface ClientCredentials {
 export type Auth = string | ClientCredentials | NewToken;
 
 /**
- * Returns the current token, or a new one if that is the refused one.
- *
- * @param patienceMs a renewal that has taken longer counts as lost
+ * Returns the cached token, or a new one if the cached token is `refused`.
+ * @param patienceMs after this time, a pending renewal is given up and another one starts
  */
 export type GetToken = (refused?: string, patienceMs?: number) => Promise<string | undefined>;
 
 const renewEarlyS = 60;
 const timeoutMs = 10_000;
 
-/** For a source that keeps its tokens itself. */
+/** Turns off caching, for a token source that has its own cache. */
 export const askEachTime =
   (getToken: GetToken): NewToken =>
   async (refused) => {
@@ -61,7 +60,7 @@ export function cacheTokens(auth: Auth | undefined, fetch: Fetch): GetToken {
 
   return async (refused, patienceMs = Infinity) => {
     if (Date.now() - startedMs >= patienceMs) renewal = undefined;
-    // A renewal that does not know of the refusal may bring the same token again.
+    // Let a renewal finish that was started without this refusal. It may return the refused token, so check afterward.
     while (refused !== undefined && renewal !== undefined && replaced !== refused) await renewal;
     if (current !== undefined && current !== refused && Date.now() < untilMs) return current;
     if (renewal === undefined) {
@@ -74,7 +73,7 @@ export function cacheTokens(auth: Auth | undefined, fetch: Fetch): GetToken {
   };
 }
 
-/** RFC 6749 §5.1 and §5.2. */
+/** The success or error response of an OAuth 2.0 token endpoint (RFC 6749 §5.1 and §5.2). */
 interface TokenResponse {
   readonly access_token?: string;
   readonly expires_in?: number;
@@ -87,7 +86,7 @@ export async function requestToken(credentials: ClientCredentials, fetch: Fetch)
   const { tokenUrl, clientId, clientSecret, parameters = { scope: 'plans:read plans:write' } } = credentials;
   const request = new Request(tokenUrl, {
     method: 'POST',
-    // RFC 6749 §2.3.1: both are form-encoded first.
+    // RFC 6749 §2.3.1: the ID and the secret are form-encoded first.
     headers: { authorization: `Basic ${btoa([clientId, clientSecret].map(encodeURIComponent).join(':'))}` },
     body: new URLSearchParams({ grant_type: 'client_credentials', ...parameters }),
     signal: AbortSignal.timeout(timeoutMs),

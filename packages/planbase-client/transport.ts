@@ -42,7 +42,7 @@ export interface Transport extends Settings {
 }
 
 const defaultTimeoutMs = 60_000;
-/** Timers fire at once beyond this. */
+/** `setTimeout` fires immediately if its delay is longer than this. */
 const maxTimerMs = 2 ** 31 - 1;
 
 const notStarted: readonly ErrorCode[] = ['unavailable', 'stopping'];
@@ -55,7 +55,7 @@ export class Call {
   readonly #origin: string;
   readonly #endsMs: number;
   #body: ArrayBuffer | null = null;
-  /** The two reasons for doubt about a write. */
+  /** A write may be stored if the response to an attempt was lost, or if a proxy answered in place of Planbase. */
   #hasLostAnswer = false;
   #hasProxyAnswer = false;
 
@@ -159,7 +159,8 @@ export class Call {
         return await this.#receive(await this.#fetch(signal));
       } catch (cause) {
         const untrusted = explainCertificate(this.#origin, cause);
-        // After a timeout, a later attempt may be under way.
+        // With an untrusted certificate, nothing was sent, so restore the flag. After a timeout, leave it alone,
+        // because a later attempt may have set it.
         if (untrusted && !signal.aborted) this.#hasLostAnswer = hadLostAnswer;
         throw new PlanbaseError('no-response', untrusted ?? explainSilence(this.#origin), { cause });
       }
@@ -181,13 +182,15 @@ export class Call {
     const { fetch } = this.#transport;
     const init = { method, headers, cache, credentials, redirect, body: this.#body, signal };
     if (this.#kind !== 'read') {
-      // Any other redirect can turn a write into a GET, whose success would pass for the write's.
+      // Follow only redirects that keep the method. Others can turn a write into a GET, whose success would be mistaken
+      // for the write's.
       const response = await fetch(new Request(url, { ...init, redirect: 'manual' }));
       const keepsMethod = method === 'POST' ? [307, 308] : [301, 302, 307, 308];
       if (!keepsMethod.includes(response.status)) return response;
       this.#hasProxyAnswer = true;
     }
-    // Node.js 20 cannot send an ArrayBuffer again after a redirect. A read has JSON, but an import may have any bytes.
+    // Node.js 20 cannot resend an ArrayBuffer after a redirect. So a read's JSON is sent as a string, and a write's
+    // body as a Blob, because an import may contain any bytes.
     const copy =
       this.#body && (this.#kind === 'read' ? new TextDecoder().decode(this.#body) : new Blob([this.#body]));
     return await fetch(new Request(url, { ...init, body: copy }));
@@ -202,7 +205,7 @@ export class Call {
     if (ok && /ndjson|event-stream/.test(type))
       return new Response(response.body && this.#watch(response.body), response);
     const text = await response.text();
-    // Behind some proxies, a cut body ends like a complete one.
+    // Parsing detects a truncated body, which behind some proxies ends like a complete one.
     if (ok && type.includes('json')) JSON.parse(text);
     const received = new Response(text, response);
     // The constructor does not copy where a response came from.

@@ -1,4 +1,4 @@
-/** `planbase-client/undo`. Unlike the rest of the package, it is bundled from the code of the command and the page. */
+/** The entry point `planbase-client/undo`. Unlike the rest, it bundles code that the CLI and the web app share. */
 
 import { listCaveats, Undo } from '../../insurance/plan-files/change-sets/undo.ts';
 import { readWarnings } from '../../src/client/change-sets/describe.ts';
@@ -33,13 +33,13 @@ export interface UndoConflict {
 export interface UndoResult {
   /** The ID of the undo, which a resumed one keeps. To redo the change, undo this one. Undefined if nothing was written. */
   readonly changeSet: string | undefined;
-  /** Had been changed. */
+  /** The number of changed plans that were reverted. */
   readonly reverted: number;
-  /** Had been deleted. */
+  /** The number of deleted plans that were restored. */
   readonly restored: number;
-  /** Had been created. */
+  /** The number of created plans that were deleted. */
   readonly deleted: number;
-  /** Were undone already. */
+  /** The number of plans that were already undone. */
   readonly unchanged: number;
   readonly conflicts: readonly UndoConflict[];
   /** What else the undo leaves as it is, such as writes that the history has lost. */
@@ -85,7 +85,10 @@ export async function undo(
 class Requests {
   readonly #planbase: Planbase;
   readonly #author: Readonly<Record<string, string>>;
-  /** The latest one of each status. The undo expects some, and reports the others without their code. */
+  /**
+   * The latest error for each HTTP status. `Undo` handles some error responses itself, and throws the others without
+   * their `code`, which `toClientError` gets back from here.
+   */
   readonly #refusals = new Map<number, PlanbaseError>();
   #hasWritten = false;
 

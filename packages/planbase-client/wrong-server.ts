@@ -14,7 +14,7 @@ const additions: readonly (readonly [name: string, url: RegExp, refusal: RegExp]
   ['The base of a revision', /\/revisions\/\d+\/base$/, /^There is no operation/],
 ];
 
-/** A website, a sign-in portal, or a maintenance page answers any request with 200. */
+/** Throws if the response is HTML. A website, sign-in portal, or maintenance page answers any request with 200. */
 export function refuseWebPage(url: string, { ok, status, headers }: Response): void {
   if (!ok || !headers.get('content-type')?.startsWith('text/html') || !url.includes('/v1/')) return;
   const message = `${new URL(url).origin} responded with a web page. Check the URL of the API.`;

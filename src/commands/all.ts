@@ -1,6 +1,6 @@
 import type { Commands } from './command.ts';
 
-/** Commands that work directly on the engines, and exit when they are done. */
+/** Commands that work directly on the engines (Redis, RabbitMQ, Elasticsearch), and exit when they are done. */
 export const maintenanceCommands: Commands = {
   audit: async () => (await import('./audit.ts')).audit,
   backup: async () => (await import('./backup.ts')).backup,

@@ -30,7 +30,7 @@ export const backup = defineCommand(
           writeBackup(engines, folder, signal, onProgress),
         );
         const complete = `The backup is complete: ${describe(manifest)}, in ${folder}.`;
-        // Reading the whole history again would cost more than the backup.
+        // Check only the store's files for unknown data. Rereading the whole history would cost more than the backup.
         const files = manifest.files.filter(({ name }) => name.startsWith('store-'));
         const unknown = await describeUnknown(folder, { ...manifest, files }, signal);
         return unknown === undefined ? complete : `${complete}\n${unknown}`;
@@ -78,7 +78,7 @@ export const restore = defineCommand(
 );
 
 async function describeUnknown(folder: string, manifest: Manifest, signal: AbortSignal) {
-  // Loads the validators, which would delay every command.
+  // Imported lazily, because loading the validators would slow the start of every command.
   const { findUnknown } = await import('../maintenance/backup/unknown-records.ts');
   const unknown = await findUnknown(folder, manifest, signal);
   return (
@@ -107,7 +107,7 @@ export async function orFault(work: () => Promise<number>): Promise<number> {
   try {
     return await work();
   } catch (error) {
-    // Only the file system throws errors of the system here: those of the engines are failures.
+    // An error with `syscall` comes from the file system, because Redis and Elasticsearch errors arrive as `Failure`.
     const isOfFolder = error instanceof Error && 'syscall' in error;
     if (!isOfFolder && !(error instanceof Failure && error.code === 'backup')) throw error;
     console.error(isOfFolder ? `The folder cannot be used: ${error.message}` : error.detail);

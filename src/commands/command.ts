@@ -40,7 +40,7 @@ export type Values<Named extends Options> = {
 export interface Content<Named extends Options = Options> {
   /** The operands and options on one line. Default: derived from them. */
   readonly usage?: string;
-  /** In full sentences. */
+  /** What the command does, in full sentences. */
   readonly purpose: string;
   readonly operands?: readonly (readonly [name: string, text: string])[];
   readonly options?: Named;
@@ -84,7 +84,7 @@ export function defineCommand<const Named extends Options>(
     content,
     async run(args, env) {
       const { values, positionals } = parse(args, content);
-      // parseArgs returns the options of `content`, but their names are lost on the way.
+      // The cast restores the option names of `content`, which the type of the result of `parseArgs` lacks.
       return await run({ values: values as Values<Named>, operands: positionals, env });
     },
   };

@@ -82,7 +82,7 @@ function readWork(operands: readonly string[], { all, json, queue }: Values<type
 async function list(store: Store, queue: string | undefined, json: boolean): Promise<boolean> {
   for (let after = '0'; ; ) {
     const letters = await listDeadLetters(store, queue, after, pageLetters);
-    // Standard output has one dead letter per line, for other programs.
+    // The heading goes to standard error, so that other programs get only one dead letter per line.
     if (after === '0' && !json) console.error(letters.length > 0 ? headings : 'There are no dead letters.');
     for (const letter of letters) console.log(json ? JSON.stringify(letter) : toLine(letter));
     const last = letters.at(-1);

@@ -53,7 +53,7 @@ async function checkAll(config: Config, values: Values<typeof options>, env: Env
   const { json, token, 'rabbitmq-management': management } = values;
   const { authIssuer, authIssuers, redisUrl, rabbitmqUrl, elasticsearchUrls } = config;
   const issuers = [...new Set([authIssuer, ...authIssuers.map(({ issuer }) => issuer)])];
-  // The issuer of `./dev up` has no TLS.
+  // HTTPS indicates production, because the token issuer of `./dev up` has no TLS.
   const isProduction = authIssuer.startsWith('https:');
   const found = await Promise.all([
     orUnreachable('redis', 'REDIS_URL', withRedis(config)),
@@ -90,7 +90,7 @@ const toNote = ({ part, problem, fix }: Finding): Note => ({
   note: `${problem} In production: ${fix}`,
 });
 
-/** An engine that fails is a finding, so that the others are checked, too. */
+/** Turns a check's error into a finding, so that the results of the other checks are still reported. */
 async function orUnreachable(
   part: Finding['part'],
   setting: string,
@@ -123,7 +123,7 @@ async function withRedis(config: Config): Promise<(Finding | Note)[]> {
     await untilReady(store.redis, connectMs);
     const url = new URL(config.redisUrl);
     const { stream } = store.redis;
-    // The address of the primary, which only the Sentinels or the cluster know.
+    // With Sentinel or a cluster, `REDIS_URL` may not name the primary, so take its address from the connection.
     const { isCluster } = await checkDurability(store);
     if ((isCluster || config.redisSentinels !== undefined) && 'remotePort' in stream)
       url.host = `${stream.remoteAddress}:${stream.remotePort}`;

@@ -34,7 +34,7 @@ export class ProgressBar {
     this.#drawn = undefined;
   }
 
-  /** Prints a line above the bar. It may have text from files or stored plans. */
+  /** Prints a line above the bar. It is sanitized, because it may have text from files or stored plans. */
   say(text: string): void {
     this.clear();
     sayDetail(toPrintable(text));

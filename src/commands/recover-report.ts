@@ -14,7 +14,7 @@ const maxValues = 20;
 
 export class RecoverReport {
   readonly #open = { writable: 0, rejected: 0, overtaken: 0, doubtful: 0, deletion: 0 };
-  /** By lost revision, why the store has rejected it. */
+  /** Why the store has refused to write a lost revision back, by revision. */
   readonly #rejections = new Map<number, string>();
   readonly #restoredTransactions = new Set<string>();
   #acceptedCount = 0;
@@ -40,7 +40,7 @@ export class RecoverReport {
   /**
    * Prints the totals, and returns the exit code.
    *
-   * @param plan the only one that was examined
+   * @param plan the value of `--plan`, if only one plan was examined
    */
   conclude(plan: string | undefined): number {
     const { writable, rejected, overtaken, doubtful, deletion } = this.#open;

@@ -68,7 +68,7 @@ export const recover = defineCommand(
 async function chooseRemedy(values: Values<typeof options>, maxBytes: number): Promise<Remedy | undefined> {
   if (!values.write) return values.accept ? accept : undefined;
   if (values.plan === undefined) return writeSafely;
-  // Loads the validators, which would delay every command.
+  // Imported lazily, because loading the validators would slow the start of every command.
   const { toResult } = await import('../handlers/change-plan.ts');
   return writeAnyway((plan) => {
     // A plan is JSON, although its type has optional properties.
@@ -78,7 +78,7 @@ async function chooseRemedy(values: Values<typeof options>, maxBytes: number): P
   });
 }
 
-/** Settles what the remedy applies to, lists the rest, and returns the exit code. */
+/** Writes back or accepts the losses that `remedy` applies to, lists the rest, and returns the exit code. */
 async function run(
   engines: Engines,
   plan: string | undefined,
@@ -99,7 +99,7 @@ async function run(
     for (const loss of losses) if (plan === undefined || loss.document.plan === plan) report.addOpen(loss);
     plans += countProven(losses);
   }
-  // The pipeline and the alert follow at once.
+  // Save the count, so that the pipeline's status and the alert on lost writes are updated at once.
   await writeLossCheck(engines.store, { plans, head: survey.head });
   return report.conclude(plan);
 }

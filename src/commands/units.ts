@@ -50,7 +50,10 @@ The second command waits until all of them are ready. If it takes a long time, c
   return exitCodes.success;
 }
 
-/** Each role with the variable of its health port. The ports of a role have the same tens, from those of `HEALTH_PORT`. */
+/**
+ * Each role with the variable of its health port. Each role gets a block of ten ports: with `HEALTH_PORT=9000`, relays
+ * use 9001 to 9009, search consumers 9011 to 9019, and so on.
+ */
 const roles = [
   { name: 'relay', variable: 'HEALTH_PORT' },
   { name: 'search-consumer', variable: 'HEALTH_PORT' },

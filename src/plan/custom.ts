@@ -5,7 +5,7 @@
 import { groupBy } from '../lib/group-by.ts';
 import type { Benefit, Custom, Plan } from './types.ts';
 
-/** For a whole plan. Without it, one write could become 100,000 documents in the search index. */
+/** The limit on custom values in a whole plan. Without it, one write could create 100,000 documents in the index. */
 export const maxCustomValues = 5_000;
 
 /** An empty list counts as one, because its name is work for the index, too. */
@@ -19,7 +19,7 @@ export function countCustomValues(custom: object): number {
 export const isCustomPath = (path: string): boolean =>
   /^(?:\/(?:benefits|linkedPlanServices)\/[^/]+)?\/custom$/.test(path);
 
-/** Whether such a path leads to one field in a `custom`. */
+/** Whether a path of a difference or a conflict leads to one field in a `custom`. */
 export const isCustomFieldPath = (path: string): boolean =>
   isCustomPath(path.slice(0, path.lastIndexOf('/')));
 
@@ -41,7 +41,7 @@ const listCustoms = (plan: Plan): Custom[] =>
 export const hasCustom = (plan: Plan): boolean =>
   listCustoms(plan).some((custom) => Object.keys(custom).length > 0);
 
-/** Like `hasCustom`, for a plan's canonical text. A string cannot contain these characters, because it escapes quotes. */
+/** Like `hasCustom`, for a plan's canonical JSON. Text inside a string cannot match, because its quotes are escaped. */
 export const bodyHasCustom = (body: string): boolean => body.includes('"custom":{"');
 
 export const withoutCustom = (plan: Plan): Plan =>
@@ -79,7 +79,7 @@ function replaceCustom(plan: Plan, customs: ReadonlyMap<unknown, Custom | undefi
   };
 }
 
-/** What shows that two children are the same one, from the surest sign to the weakest. */
+/** The keys by which children are matched between two versions of a plan, the most reliable first. */
 const identities: readonly ((child: CustomChild) => string)[] = [
   ({ objectId }) => objectId,
   (child) => `${child.objectType} ${'code' in child ? child.code : nameChild(child)}`,
@@ -93,7 +93,7 @@ function findSuccessors(before: Plan, after: Plan | undefined): Map<CustomChild,
   for (const identify of identities) {
     const candidates = groupBy([...unclaimed], identify);
     for (const child of listCustomChildren(before)) {
-      // Each new child succeeds only one of several with the same name.
+      // `shift` matches each new child only once, even if several old children have the same name.
       const successor = successors.get(child) ?? candidates.get(identify(child))?.shift();
       successors.set(child, successor);
       if (successor !== undefined) unclaimed.delete(successor);

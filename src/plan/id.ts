@@ -1,4 +1,4 @@
-/** The ids of imported plans, and the variants of a HIOS plan id. */
+/** The IDs of imported plans, and the variants of a HIOS plan ID (the federal identifier of a health plan). */
 import type { Plan } from './types.ts';
 
 /** Returns the `objectId` of an imported plan. It depends on nothing else, so a repeated import finds the same plan. */
@@ -8,7 +8,7 @@ export const toObjectId = (org: string, id: string, planYear: number | string): 
 /** Leaves room for a UUID and more in the 128 characters of an id. */
 const maxPrefixLength = 64;
 
-/** Makes an invented id fit for `REQUIRE_ORG_PREFIX`, unless the organization's name would make it too long. */
+/** Prefixes a generated ID as `REQUIRE_ORG_PREFIX` demands, unless the organization's name would make it too long. */
 export const withOrgPrefix = (org: string, id: string): string =>
   org.length > maxPrefixLength ? id : `${org}:${id}`;
 
@@ -26,14 +26,14 @@ export function parseObjectId(objectId: string): PlanId | undefined {
   return org === undefined || id === undefined ? undefined : { org, id, planYear: Number(planYear) };
 }
 
-/** An imported plan's id, or that of one of its objects. The organization and the id in the file may both have colons. */
+/** Matches the ID of an imported plan (`ORG:ID:YEAR`), or of one of its objects. `ORG` and `ID` may contain colons. */
 const importedId = /^.[^:]*:.+:(?:19|2\d)\d\d(?::[a-z0-9][a-z0-9-]*)?$/s;
 
 const leadingDomain = /^(?:[\p{L}\d_-]+\.)+(?:\p{L}{2,}|xn--[a-z\d-]+):/u;
 const hiosPlanIdInside = /\b\d{5}[A-Z]{2}\d{7}\b/;
 
 /**
- * Returns whether this id is kept for the imports of another organization than `org`. The form alone is not enough,
+ * Returns whether this id is reserved for the imports of another organization than `org`. The form alone is not enough,
  * because clients have ids of their own such as `urn:plan:2500`.
  */
 export const isReservedForOthers = (org: string, objectId: string): boolean =>

@@ -2,7 +2,7 @@
 import { parseObjectId } from './id.ts';
 import type { Plan } from './types.ts';
 
-/** A missing list allows any value, and plans without one. */
+/** A filter on plans. If a list is absent, every plan passes it, even one that lacks the property. */
 export interface Selection {
   readonly state?: readonly string[] | undefined;
   readonly planYear?: readonly number[] | undefined;
@@ -31,7 +31,7 @@ const hasAll = <Value>(outer: readonly Value[] | undefined, inner: readonly Valu
 export const findHiosState = (planId: string): string | undefined =>
   /^\d{5}([A-Z]{2})\d{7}/.exec(planId)?.[1];
 
-/** Returns what an `objectId` suggests. The plan itself may say otherwise. */
+/** Guesses a plan's state and year from its `objectId`. The plan itself may say otherwise. */
 export function guessWhereabouts(objectId: string): Whereabouts {
   const parts = parseObjectId(objectId);
   return { state: findHiosState(parts?.id ?? ''), planYear: parts?.planYear };

@@ -1,4 +1,4 @@
-/** Words change sets and their undos, for the terminal and the page. */
+/** Describes change sets and their undos in words, for the CLI and the web app. */
 import { count } from '../../lib/count.ts';
 import { type ChangeSet, listChangeSets, type Send, type Written } from './history.ts';
 import type { Conflict, UndoResult } from './tally.ts';
@@ -57,7 +57,7 @@ export async function readWarnings(send: Send, writes: readonly Written[]): Prom
   return warnings;
 }
 
-/** Returns a warning if the history may lack other writes of the change set that has these. */
+/** Returns a warning if the history may lack other writes of the change set to which `writes` belong. */
 export async function readGapWarning(send: Send, writes: readonly Written[]): Promise<string[]> {
   const first = writes.at(-1);
   if (first?.statedByClient?.changeSet === undefined) return [];
@@ -67,7 +67,7 @@ export async function readGapWarning(send: Send, writes: readonly Written[]): Pr
     to: first.at,
     hasGap: 'true',
   });
-  // The original of a copy was lost.
+  // A write with `copyOf` also shows a loss: `recover` made it from a write that the store had lost.
   if ((gapAt ?? '') < first.at && writes.every(({ copyOf }) => copyOf === undefined)) return [];
   return [
     'Revisions have been erased or lost since this change began, so some of its writes may be missing from the history. An undo leaves those in place: check the plans afterward.',

@@ -1,4 +1,4 @@
-/** Reads change sets and their writes, for the command line and the page. */
+/** Reads change sets and their writes, for the command line and the web app. */
 
 import { readReason } from '../../lib/describe-problem.ts';
 import { toRevision } from '../../lib/entity-tag.ts';
@@ -40,7 +40,7 @@ export async function readEach<Item, Value>(items: readonly Item[], readOne: (it
 
 export interface StoredVersion {
   readonly plan: Version;
-  /** 0 without a plan. */
+  /** 0 if the plan does not exist. */
   readonly revision: number;
 }
 
@@ -59,7 +59,7 @@ export async function readOwner(send: Send, objectId: string): Promise<string | 
 
 export type Filter = Readonly<Record<string, string | readonly string[] | undefined>>;
 
-/** Version 1.1.0 refuses these parameters, and its answer will do without them. */
+/** Version 1.1.0 refuses these parameters. They are not essential, so a request is retried without them after a 400. */
 const optional = ['hasLinks', 'hasNames', 'hasGap', 'isUndo'];
 
 async function readList<Body>(send: Send, path: string, filter: Filter): Promise<Body> {
@@ -115,7 +115,7 @@ export async function readBefore(send: Send, write: Written): Promise<Plan | und
   if (response.ok) return ((await response.json()) as Schemas['Revision']).plan ?? undefined;
   const reason = await readReason(response);
   if (!reason.includes('no operation at this path')) throw new ErasedError(reason);
-  // Version 1.1.0 has neither that route nor links.
+  // Version 1.1.0 has neither the `/base` route nor the `base` property, so look for the next older revision.
   if (operation === 'create') return undefined;
   const previous = (await listWrites(send, { objectId, org })).find((each) => each.revision < revision);
   if (previous === undefined) throw erased(`the revision before ${revision}`);

@@ -3,14 +3,14 @@ import { inGroups } from '../../lib/groups.ts';
 import { Lineage } from '../writes/lineage.ts';
 import { listRevisions, readEach, readStored, type Send, type Written } from './history.ts';
 
-/** `maxItems` of the parameter `objectId`. */
+/** The API's limit on the values of the query parameter `objectId`. */
 export const maxPlans = 20;
 /** The `maximum` of the parameter `limit`. */
 const maxPageWrites = 100;
 
 /**
- * Returns these writes, and at least all that their plans have had since, newest first. It goes by links rather than by
- * times, because a clock can be set back.
+ * Returns these writes, and at least all that their plans have had since, newest first. It finds where to stop from
+ * each write's `base` (the revision that it replaced) rather than from its time, because a clock can be set back.
  *
  * @param writes of one organization, to at most `maxPlans` plans
  */
@@ -38,7 +38,7 @@ export async function readLineage(
   return new Lineage(own, (await readStored(send, objectId)).revision);
 }
 
-/** Leaves out the lost ones among the writes of one organization. */
+/** Returns the writes that the store has not lost. All must belong to one organization. */
 export async function withoutLost(send: Send, writes: readonly Written[]): Promise<Written[]> {
   const kept: Written[] = [];
   for (const group of inGroups(writes, maxPlans)) {

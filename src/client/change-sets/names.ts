@@ -10,7 +10,7 @@ export function toChangeHeaders(changeSet: string, name: string): Record<string,
   return { 'change-set': changeSet, 'change-reason': toHeaderText(name) };
 }
 
-/** How the plan sheet begins the name of its undo of a single plan. The history has it, so it must not change. */
+/** The prefix of the name that the web app's editor gives an undo of one plan. It is stored, so it must not change. */
 export const singlePlanUndo = 'Undid a change to ';
 
 /** Returns the name of the change that began a series of undos. */
@@ -20,13 +20,16 @@ export function nameUndo(name = 'A change without a name'): string {
   return `${name.startsWith('Undo: ') ? 'Redo' : 'Undo'}: ${withoutUndo(name)}`;
 }
 
-/** What names a change in the ID of its undo. That of an undo leaves out its own target, so that IDs do not grow. */
+/**
+ * Returns the part of a change's ID that goes into the ID of its undo. If the change is itself an undo, its own target
+ * is dropped, so that IDs do not grow: `undo-1a2b3c4d.import7` gives `undo-1a2b3c4d`.
+ */
 const toTarget = (change: string): string => /^undo-\w{8}(?=\.)/.exec(change)?.[0] ?? change.slice(0, 100);
 
 /** @param change the ID of a change set, or the revision of a write without one */
 export const newUndoId = (change: string): string => `undo-${newId().slice(0, 8)}.${toTarget(change)}`;
 
-/** Returns what names the undone change in the ID of an undo; undefined for any other ID. */
+/** Returns the target in an undo's ID, such as `import7` for `undo-1a2b3c4d.import7`; undefined for any other ID. */
 export const findTarget = (changeSet: string): string | undefined => /^undo-\w{8}\.(.+)/.exec(changeSet)?.[1];
 
 export const isUndoOf = (changeSet: string, change: string): boolean =>

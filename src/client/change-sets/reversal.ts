@@ -25,7 +25,7 @@ export interface UndoRules {
   /** Returns how to send the transactions that undo these plans. */
   toTerms(objectIds: readonly string[]): Pick<Terms, 'updatesBenchmark' | 'marks'>;
   describe(fault: Fault): string;
-  /** Is told of each write whose plan the undo has changed. Never in a preview. */
+  /** Called for each write whose plan the undo has changed, except in a dry run. */
   onUndone(write: Written): Promise<void>;
 }
 
@@ -42,10 +42,10 @@ export interface UndoOptions {
 /** The `objectId`s of a unit. */
 type Unit = readonly string[];
 
-/** The check, or the undo itself. */
+/** One pass over all units: either the dry run that checks them, or the undo itself. */
 interface Pass {
   readonly isDryRun: boolean;
-  /** The units that it has yet to take, newest first. */
+  /** The units that remain to be processed, newest first. */
   readonly open: Set<Unit>;
   readonly tally: Tally;
 }
@@ -54,7 +54,7 @@ interface Pass {
 const maxAttempts = 5;
 
 export class Reversal {
-  /** The change set that the undo is. */
+  /** The ID of the change set that the undo writes. */
   changeSet: string;
   /** The `Change-Token` that covers all writes so far. */
   token: string | undefined;
@@ -65,7 +65,7 @@ export class Reversal {
   readonly #edits: readonly Written[];
   readonly #units = new Map<string, Unit>();
   readonly #check: Pass;
-  /** In a preview, the check. */
+  /** The pass that gives the result: the undo itself or, in a dry run, `#check`. */
   readonly #last: Pass;
   readonly #trails = new Map<string, Trail>();
   readonly #continuesEarlier: boolean;
@@ -105,7 +105,7 @@ export class Reversal {
     }
     for (const trail of trails) {
       this.#trails.set(trail.objectId, trail);
-      // The answers to these may have been lost.
+      // Count the writes of earlier calls of `run` from the history, because their responses may have been lost.
       const own = trail.undos.filter(
         (write) => toChangeId(write) === this.changeSet && !this.#earlier?.has(write.revision),
       );
@@ -137,7 +137,7 @@ export class Reversal {
     }
   }
 
-  /** Yields the leading units that the API can undo on the same terms. */
+  /** Yields the next units that the API's `undo` action can handle, as long as their transaction options are equal. */
   *#listPlain(pass: Pass) {
     const terms = new Set<string>();
     for (const objectIds of pass.open) {
@@ -163,7 +163,9 @@ export class Reversal {
     this.#end(pass, unit, faults);
   }
 
-  /** Reads the ways back of a unit. The check adds the units that have taken its objects. */
+  /**
+   * Calculates the inverse changes for a unit. In the check pass, it also merges in the units that took its objects.
+   */
   async #gather(pass: Pass, first: Unit) {
     const read = (objectIds: Unit) =>
       readEach(this.#toTrails(objectIds), (trail) => readWayBack(this.#send, trail));
@@ -203,7 +205,7 @@ export class Reversal {
     }
   }
 
-  /** A unit with faults is kept, so the undo does not take one that the check has refused. */
+  /** Finishes a unit. A unit with faults becomes a conflict, and leaves both passes, so that the undo skips it. */
   #end(pass: Pass, unit: Unit, faults: readonly Fault[]): void {
     const [cause] = faults;
     for (const { open, tally } of cause === undefined ? [pass] : [pass, this.#last]) {
@@ -238,17 +240,20 @@ export class Reversal {
   }
 }
 
-/** Returns the change set of the latest undo, unless that was a separate decision, which a redo must leave alone. */
+/**
+ * Returns the change set of the latest undo, to resume it. An undo of a single plan, or one after which the change
+ * continued, does not count: it was a separate decision, which a redo must leave alone.
+ */
 function findUndoToContinue(edits: readonly Written[], undos: readonly Written[]): string | undefined {
   const ofWholeChange = undos.filter(
     ({ statedByClient }) => !statedByClient?.reason?.startsWith(singlePlanUndo),
   );
-  // If the latest write is the change's own, the change has gone on after its undo.
+  // If the latest write belongs to the change itself, the change has continued after its undo.
   const [latest] = listEdits([...edits, ...ofWholeChange]);
   return latest && ofWholeChange.includes(latest) ? toChangeId(latest) : undefined;
 }
 
-/** Whether it has one write, which is either undone already or left to the API. */
+/** Whether the change wrote a plan only once, and that write is already undone or can go to the API's `undo` action. */
 const isPlain = ({ writes, undos, edit }: Trail): boolean =>
   writes.length === 1 && (undos.length > 0 || edit === undefined);
 

@@ -1,4 +1,4 @@
-/** Calculates the way back from any number of writes: the versions that plans pass, and the transactions that store them. */
+/** Calculates the inverse of any number of writes: the intermediate plan versions, and the transactions to store. */
 
 import { tree } from '../../es/generated/tree.ts';
 import { canonical } from '../../lib/json/canonical.ts';
@@ -9,10 +9,10 @@ import { withOrgPrefix } from '../../plan/id.ts';
 import type { Plan } from '../../plan/types.ts';
 import { newId } from './names.ts';
 
-/** Undefined while the plan does not exist. */
+/** A plan at some point in its history; undefined if it did not exist then. */
 export type Version = Plan | undefined;
 
-/** By `objectId`. */
+/** A version of each plan, by `objectId`. */
 export type Versions = ReadonlyMap<string, Version>;
 
 export interface Change {
@@ -44,7 +44,7 @@ export function rewind(changes: readonly Change[], present: Version): Reversed[]
   return results;
 }
 
-/** A plan without the write of this revision, and without the newer ones. */
+/** An intermediate result of an undo: the plan once the write `revision` and the change's newer writes are reversed. */
 export interface Stop {
   readonly objectId: string;
   readonly revision: number;
@@ -53,7 +53,8 @@ export interface Stop {
 
 /**
  * Returns the steps that bring each plan to its oldest stop; undefined if two plans would share an object. An object
- * cannot move within a transaction, so each step goes back as far as it can without one that another plan still has.
+ * cannot move between plans within one transaction, so each step goes back as far as it can without needing an object
+ * that another plan still has.
  */
 export function findSteps(present: Versions, stops: readonly Stop[]): Versions[] | undefined {
   const left = stops.toSorted((a, b) => b.revision - a.revision);
@@ -77,7 +78,7 @@ export function findSteps(present: Versions, stops: readonly Stop[]): Versions[]
   return steps;
 }
 
-/** An object that exists only between two steps gets a new ID, because any other plan may have taken its own. */
+/** An object that exists only between two steps gets a new ID, because any other plan may have taken its old ID. */
 function withOnly(own: ReadonlySet<string>, plan: Version): Version {
   const passing = new Set(listObjects(plan).filter((id) => !own.has(id)));
   if (plan === undefined || passing.size === 0) return plan;

@@ -15,10 +15,10 @@ import type { WayBack } from './way-back.ts';
 export const toUndo = ({ objectId, revision }: Written): Write => ({ action: 'undo', objectId, revision });
 
 /**
- * Returns what has prevented the undo, or its next step.
- *
- * @param terms with the `room` for plans that a dry run's earlier deletions would have made
- * @param record gets what is written or, in a dry run, would be
+ * Returns the faults that have prevented the undo or its next step; none on success.
+ * @param terms the transaction options. `room` is how many plans a dry run's earlier deletions would have freed under
+ *   the organization's limit
+ * @param record called with what is written or, in a dry run, would be
  */
 export async function undoInSteps(
   send: Send,
@@ -33,7 +33,7 @@ export async function undoInSteps(
   const toWrites = (versions: Versions) =>
     ways.flatMap(({ trail: { objectId, writes } }): Write[] => {
       if (!versions.has(objectId)) return [];
-      // Unlike a `put`, this can bring back a plan of any size, and IDs that have been reserved since.
+      // Unlike a `put`, the `undo` action can bring back a plan of any size, and IDs that have been reserved since.
       if (writes.length === 1) return writes.map(toUndo);
       return [toWrite({ objectId, revision: revisions.get(objectId), plan: versions.get(objectId) })];
     });
@@ -43,7 +43,7 @@ export async function undoInSteps(
   const result = new Map(stops.map(({ objectId, plan }) => [objectId, plan]));
   for (const [objectId, plan] of result)
     if (isSame(plan, currentPlans.get(objectId))) result.delete(objectId);
-  // An object is in nobody's way if one of the steps frees it.
+  // Ignore that an object belongs to another plan if that plan is undone, too, so that one of the steps frees it.
   const remains = ({ owner = '' }: Fault) => steps === undefined || !currentPlans.has(owner);
   const growth = countPlans(new Map([...currentPlans, ...result])) - countPlans(currentPlans);
   for await (const answer of transactInParts(send, toWrites(result), { ...terms, isDryRun: true }))

@@ -1,11 +1,11 @@
 /** Counts what an undo does, from the answers to its transactions. */
 import type { Item } from '../writes/transact.ts';
 
-/** A plan whose variants all stay as they are. */
+/** A plan that cannot be undone, so that all its variants stay as they are. */
 export interface Conflict {
   /** The `objectId` without a variant. */
   readonly plan: string;
-  /** Its variants among the writes. */
+  /** The IDs of the plan's variants that the change wrote. */
   readonly objectIds: readonly string[];
   readonly reason: string;
   /** Whether the conflict arose between the steps of an undo that takes several. */
@@ -14,22 +14,22 @@ export interface Conflict {
 
 /** Each `objectId` of the writes is in one of the counts, or in a conflict. */
 export interface UndoResult {
-  /** Had been changed. */
+  /** The number of changed plans that were reverted. */
   readonly reverted: number;
-  /** Had been deleted. */
+  /** The number of deleted plans that were restored. */
   readonly restored: number;
-  /** Had been created. */
+  /** The number of created plans that were deleted. */
   readonly deleted: number;
-  /** Were undone already. */
+  /** The number of plans that were already undone. */
   readonly unchanged: number;
-  /** Not yet known, because the undo has stopped or is under way. */
+  /** The number of plans without an outcome yet, because the undo has stopped or is under way. */
   readonly left: number;
   readonly total: number;
   readonly conflicts: readonly Conflict[];
 }
 
 export class Tally {
-  /** By `objectId`, for those that the undo has written. */
+  /** For each `objectId` that the undo has written, whether the plan existed before the undo and exists now. */
   readonly #changes = new Map<string, { readonly existed: boolean; readonly exists: boolean }>();
   readonly #ended = new Set<string>();
   readonly #conflicts = new Map<string, Conflict>();
@@ -57,7 +57,7 @@ export class Tally {
     this.#conflicts.set(conflict.plan, conflict);
   }
 
-  /** Takes back what a check has found, before the plan is checked with others. */
+  /** Discards the result for a plan, so that it can be checked again together with other plans. */
   forget(plan: string, objectId: string): void {
     this.#conflicts.delete(plan);
     this.#changes.delete(objectId);

@@ -9,11 +9,11 @@ import { isUndo, isUndoOf } from './names.ts';
 /** The writes of one `objectId`. Lists are newest first. */
 export interface Trail {
   readonly objectId: string;
-  /** Those to undo. */
+  /** The writes to undo. */
   readonly writes: readonly Written[];
-  /** Those of earlier undos of the change that were not undone in turn. */
+  /** The writes of earlier undos of this change, unless those undos were themselves undone. */
   readonly undos: readonly Written[];
-  /** One that someone made after such an undo had begun. */
+  /** The latest write that someone made to the plan after an earlier undo had begun. Undos do not count. */
   readonly edit: Written | undefined;
 }
 
@@ -39,7 +39,7 @@ export async function readTrails(
   if (first === undefined) return [];
   const [change, org] = [toChangeId(first), first._org];
   const undoes = (write: Written) => isUndoOf(toChangeId(write), change);
-  // With a change set, the API waits until the history has every write so far.
+  // The result is unused: filtering by change set makes the API wait until the history has every write so far.
   await listRevisions(send, { changeSet: change, org, limit: '1' });
   const found: (Omit<Trail, 'edit'> & { readonly later: readonly Written[] })[] = [];
   const places = new Map<number, number>();
@@ -74,8 +74,8 @@ export async function readTrails(
 }
 
 /**
- * A write that was lost while the clock was ahead can have a higher revision than its copy, and than later writes. Yields
- * such revisions, each with a number that sorts it just before the copy.
+ * A write that was lost while the clock was ahead can have a higher revision than the copy that `recover` made of it,
+ * and than later writes. Yields such revisions, each with a number that sorts it just before the copy.
  */
 function* placeOriginals(writes: readonly Written[], lineage: Lineage): Generator<[number, number]> {
   for (const { revision: copy, copyOf } of writes) {

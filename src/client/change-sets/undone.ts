@@ -18,7 +18,7 @@ export interface Listed {
   /** The ID of the change set, or the revision of a single write. */
   readonly id: string;
   readonly org: string;
-  /** Of its last write. */
+  /** The time of the change's last write. */
   readonly at: string;
   readonly writeCount: number;
 }
@@ -26,7 +26,7 @@ export interface Listed {
 export interface Undone<Change> {
   /** The latest undo that was not undone in turn. Undoing it redoes the change. */
   readonly by: Change;
-  /** The same for the earlier parts of an undo that has several change sets. */
+  /** The earlier undos that are still in effect, if the change was undone in several change sets. */
   readonly earlier?: readonly Change[];
   readonly isWhole: boolean;
 }
@@ -38,10 +38,10 @@ export function toListed({ changeSet, _org, lastAt, created, changed, deleted }:
 }
 
 /**
- * Judges by the number of writes.
+ * Finds the undos of a change. They count as complete if they have at least as many writes as the change.
  *
  * @param changes newest first
- * @param known by `toKey`, what has been found for the newer ones
+ * @param known the results for the newer changes, by `toKey`
  */
 export function findUndone<Change extends Listed>(
   change: Change,
@@ -61,7 +61,7 @@ export function findUndone<Change extends Listed>(
   return by && { by, ...(earlier.length > 0 && { earlier }), isWhole: undoneCount >= change.writeCount };
 }
 
-/** Returns, by `toKey`, those that are undone, even if the list lacks their undos. */
+/** Returns the undos of each undone change, by `toKey`. It asks the API, so `changes` need not include the undos. */
 export async function readUndone<Change extends Listed>(
   send: Send,
   changes: readonly Change[],
@@ -114,7 +114,7 @@ export async function readOtherParts(send: Send, write: Written): Promise<string
 
 type ReadWrites = (set: Listed) => Promise<readonly Written[]>;
 
-/** Returns the undos of these changes, and theirs in turn. */
+/** Returns the undos of these changes, the undos of those undos, and so on. */
 function listRelated(undos: readonly Listed[], changes: readonly Listed[]): Listed[] {
   const related = new Set(changes);
   for (const { id, org } of related)
@@ -122,11 +122,11 @@ function listRelated(undos: readonly Listed[], changes: readonly Listed[]): List
   return undos.filter((undo) => related.has(undo));
 }
 
-/** Returns the undos that may have lost writes. Redis loses its newest ones, so only the last of each is checked. */
+/** Returns the undos that may have lost writes. Redis loses the newest writes first, so each undo's last is checked. */
 async function listDamaged(send: Send, undos: readonly Listed[]): Promise<Listed[]> {
   const damaged: Listed[] = [];
   for (const [org, own] of groupBy(undos, (undo) => undo.org)) {
-    // A list by change set would wait for the history, and fail while that lags.
+    // Filter by time, because a filter by change set would wait for the history, and fail while the history lags.
     const lasts = await readEach(own, async ({ id, at }) => {
       const { items } = await listRevisions(send, { org, from: at, to: toNextMs(at), limit: '1' });
       return items.filter((write) => toChangeId(write) === id && write.copyOf === undefined);
@@ -145,7 +145,7 @@ async function readRemains(send: Send, { id, org, writeCount }: Listed): Promise
     (await listRevisions(send, { changeSet: id, org, limit, operation })).items;
   if (writeCount <= maxComparedWrites)
     return listEdits(await withoutLost(send, await listWrites(send, { changeSet: id, org })));
-  // A sample stands for a larger undo. It includes a deletion, which `recover` never repeats.
+  // For a larger undo, check only a sample. It includes a deletion, because `recover` never restores lost deletions.
   const sample = [...(await readNewest('20')), ...(await readNewest('1', 'delete'))];
   const kept = await withoutLost(send, sample);
   return kept.length === sample.length ? undefined : kept;
@@ -163,10 +163,13 @@ async function listUndos(send: Send, from: string): Promise<ChangeSet[]> {
   }
 }
 
-/** A list must not wait for the writes of a larger change set. */
+/** Larger change sets are not compared write by write, because reading them would delay the list of changes. */
 const maxComparedWrites = 1_000;
 
-/** A whole undo has fewer writes than its change if that wrote a plan twice, or a plan was as before already. */
+/**
+ * Whether the undos cover every plan of a change. A complete undo can have fewer writes than the change, if the change
+ * wrote a plan twice, or if a plan was already back in its earlier state.
+ */
 async function covers(
   send: Send,
   read: ReadWrites,

@@ -1,4 +1,4 @@
-/** Reads the versions of a plan whose undo the API cannot decide alone, and finds its way back. */
+/** Reads a plan's history and calculates the inverse change (its "way back"), where the API's `undo` is not enough. */
 import { describeValues } from '../../plan/document/reverse.ts';
 import type { Fault } from '../writes/transact.ts';
 import {
@@ -17,9 +17,9 @@ import type { Trail } from './trails.ts';
 export interface WayBack {
   readonly trail: Trail;
   readonly stored: StoredVersion;
-  /** For each write, unless the history lacks a version. */
+  /** The plan before and after each of `trail.writes`. Incomplete if the history lacks a version. */
   readonly changes: readonly Change[];
-  /** The last one is the result. Empty if there are faults, or an earlier undo has got there. */
+  /** The plan after each reversed write, ending with the result. Empty if there are faults, or it is already undone. */
   readonly stops: readonly Stop[];
   readonly faults: readonly Fault[];
 }
@@ -31,7 +31,7 @@ export async function readWayBack(send: Send, trail: Trail): Promise<WayBack> {
   const stay = (...details: string[]): WayBack => {
     return { trail, stored, changes, stops: [], faults: details.map((detail) => ({ objectId, detail })) };
   };
-  /** An earlier undo may have stopped on the way, so the way begins where that began. */
+  /** What earlier undos have changed. They may have stopped halfway, so rewinding starts from the plan before them. */
   let done: Change = { before: stored.plan, after: stored.plan };
   try {
     for (const write of writes) changes.push(await readChange(send, [write]));
@@ -63,7 +63,9 @@ export async function readMoves(send: Send, { changes, stored }: WayBack) {
   return await readEach([...gone], async (id) => ({ id, owner: await readOwner(send, id) }));
 }
 
-/** Whether it was one of the writes that gave the plan this object, or may have been. */
+/**
+ * Whether one of the writes to undo added this object to the plan. Also true if the history is too incomplete to say.
+ */
 export const hasTaken = ({ trail, changes }: WayBack, id: string): boolean =>
   changes.length < trail.writes.length ||
   changes.some(({ before, after }) => listObjects(after).includes(id) && !listObjects(before).includes(id));

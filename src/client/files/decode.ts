@@ -99,7 +99,7 @@ const maxWindowsBytes = 64 * 2 ** 20;
 export async function fromWindows1252(file: NamedFile): Promise<NamedFile | undefined> {
   if (file.size > maxWindowsBytes) return undefined;
   const bytes = new Uint8Array(await file.arrayBuffer());
-  // Workbooks, archives and UTF-16 have zeros.
+  // Workbooks, archives and UTF-16 contain zero bytes, and `efbbbf` is the byte order mark of UTF-8.
   if (bytes.includes(0) || toHex(bytes.subarray(0, 3)) === 'efbbbf') return undefined;
   try {
     new TextDecoder('utf-8', { fatal: true }).decode(bytes);
@@ -153,7 +153,7 @@ export function toStream(source: Chunks): ReadableStream<Uint8Array> {
 }
 
 async function* unpack(packed: Chunks): Chunks {
-  // Unlike browsers, Bun reads all members of a file by itself.
+  // Unlike browsers, Bun reads all concatenated members of a gzip file by itself.
   const members = 'Bun' in globalThis ? [packed] : splitMembers(packed);
   try {
     for await (const member of members)

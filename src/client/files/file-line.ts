@@ -46,7 +46,8 @@ export function parseInPlace(
 /**
  * Names a refused plan, and says why it was refused.
  *
- * @param reason the API's, which is replaced if it can only point into the line that was made of the plan
+ * @param reason the API's message. If the plan was reformatted as one line and cannot be parsed, the message is
+ *   replaced by one with the position in the original file
  */
 export function explainRefusal(line: Omit<FileLine, 'end'>, reason: string): string {
   const parsed = line.origin && line.bytes && parseInPlace(line.bytes, line);

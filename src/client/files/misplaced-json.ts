@@ -1,14 +1,14 @@
-/** Recognizes plans in JSON that are not where a file must have them, so that its refusal can name the cause. */
+/** Detects JSON plans below other text or inside a wrapper object, so that the error message can name the cause. */
 import { type JSONPath, visit } from 'jsonc-parser';
 import { isNestedDeeperThan, maxJsonDepth } from '../../lib/json/depth.ts';
 import { toPrintable } from '../../lib/printable.ts';
 
 const maxLinesAbove = 50;
 
-/** Returns the line in which JSON begins, counted from 1. JSON in a cell of a CSV file has its quotes doubled. */
+/** Returns the line in which JSON begins, counted from 1. JSON in a CSV cell does not match: its quotes are doubled. */
 export function findJsonLine(beginning: string): number | undefined {
   const lines = beginning.split('\n', maxLinesAbove).map((line) => line.trim());
-  // With indentation, the bracket, the brace, and the first name each have a line.
+  // Join three lines, because indented JSON has `[`, `{`, and the first property name on separate lines.
   const at = lines.findIndex(
     (line, index) =>
       line !== '' && /^(?:\[ ?)?\{ ?"\w+" ?:[^\t]*$/.test(lines.slice(index, index + 3).join('')),

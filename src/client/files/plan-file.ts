@@ -5,7 +5,7 @@ import type { FileLine } from './file-line.ts';
 import { explainWrapper, findJsonLine, planMark } from './misplaced-json.ts';
 import { splitJson } from './split-json.ts';
 
-/** How much of a file may show how its plans are written. */
+/** The number of bytes after which the detection of a file's format stops reading. */
 const maxBeginning = 1_048_576;
 const lineFeed = 0x0a;
 const comma = 0x2c;
@@ -37,12 +37,14 @@ export class PlanFile {
     this.#maxBytes = maxBytes;
   }
 
-  /** Whether the file is an export with marks and its end. Known when all lines were read. */
+  /** Whether the file is an export whose last checkpoint says `complete`. Known once all lines are read. */
   get isComplete(): boolean {
     return this.#lastMark?.complete === true;
   }
 
-  /** Whether the file is an export with marks that lacks its end. Known when all lines were read. */
+  /**
+   * Whether the file is a truncated export: it has checkpoints, but not the final one. Known once all lines are read.
+   */
   get isCut(): boolean {
     return this.#lastMark !== undefined && !this.isComplete;
   }
@@ -106,7 +108,10 @@ export class PlanFile {
     this.isUnclosed = last !== closeBracket;
   }
 
-  /** Exports write a mark exactly so. A damaged one is passed on, to be refused with its line number. */
+  /**
+   * Whether a line is an export's checkpoint (`ExportMark`), which always begins with `markStart`. A damaged one is
+   * passed on like a plan, so that it is refused with its line number.
+   */
   #isMark(bytes: Uint8Array | undefined): boolean {
     if (bytes === undefined || !startsWith(bytes, markStart)) return false;
     const text = toText(bytes);
@@ -116,7 +121,7 @@ export class PlanFile {
   }
 }
 
-/** Completes a sentence about a file. It is no error, because all plans may be there. */
+/** The rest of a warning, after the file's name or "The file". It is not an error, because all plans may be there. */
 export const unclosedArray =
   'may be cut off: its array has no "]" after the last plan. Get the file again, or add the bracket if no plan is missing.';
 

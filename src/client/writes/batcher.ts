@@ -7,7 +7,7 @@ export interface Unit {
   readonly objectIds: readonly string[];
   /** A transaction has the plans of only one organization. */
   readonly org?: string;
-  /** The characters of its plans, if they are known. */
+  /** The length of the unit's plans as JSON, in characters, if it is known. */
   readonly length?: number;
   readonly read: () => Promise<readonly Write[]>;
 }
@@ -18,11 +18,11 @@ const maxLength = 1_000_000;
 /** Commits units in as few transactions as the API allows. */
 export class Batcher {
   #maxWrites = maxWrites;
-  /** Lasts until there is an answer, so that a transaction that is sent again applies once. */
+  /** The idempotency key. It changes only after a response, so that a resent transaction applies once. */
   #key = newId();
   readonly #fillsUp: boolean;
 
-  /** With `fillsUp`, a batch that would give the organization too many plans is split, rather than held. */
+  /** With `fillsUp`, a batch that would give the organization too many plans is split, rather than refused whole. */
   constructor({ fillsUp = false } = {}) {
     this.#fillsUp = fillsUp;
   }
@@ -42,9 +42,8 @@ export class Batcher {
   }
 
   /**
-   * Returns the units that have ended: saved, or held by their faults. The others must be taken again.
-   *
-   * @throws {ExplainedError} if the API fails. The batch may be stored, so the next call must have the same one.
+   * Sends a batch. `ended` has the units that were saved, or refused with faults. The others must be sent again.
+   * @throws {ExplainedError} if the API fails. The batch may be stored, so the next call must pass the same batch.
    */
   async commit<Own extends Unit>(
     send: Send,

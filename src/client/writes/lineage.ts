@@ -2,10 +2,12 @@
  * Decides which of a plan's revisions are lost: Redis once confirmed them, and then went on without them.
  *
  * Each revision names the one that it replaced, its `base`. So the revisions form a tree, and the store has kept those
- * that lead to its own. A copy also keeps its original, and all that led to that.
+ * that are ancestors of its current revision. If `recover` has copied a lost revision (`copyOf`), the original and its
+ * ancestors count as kept, too.
  *
  * A chain of links ends at a revision that the history lacks, and at the creation of a plan that Redis had forgotten.
- * That proves no loss, so the chain continues with the next older revision, unless the store is known to have skipped it.
+ * That proves no loss, so the chain continues with the next older revision, unless the store is known to have skipped
+ * it.
  */
 
 export interface Link {
@@ -51,7 +53,7 @@ export class Lineage {
     this.kept = this.listAncestors(this.current);
   }
 
-  /** Returns a revision and all that led to it, each after one that it led to. */
+  /** Returns a revision and all its ancestors, depth first. */
   listAncestors(revision: number | undefined): Set<number> {
     const ancestors = new Set<number>();
     const waiting = [revision];
@@ -59,7 +61,7 @@ export class Lineage {
       const next = waiting.pop();
       if (next === undefined || ancestors.has(next)) continue;
       ancestors.add(next);
-      // The original is taken first, because a copy has its values.
+      // `copyOf` is pushed last and so visited first, because a copy has the values of its original.
       waiting.push(this.#bases.get(next), this.#links.get(next)?.copyOf);
     }
     return ancestors;
@@ -68,7 +70,7 @@ export class Lineage {
 
 /** @param older the plan's revisions below the link, oldest first */
 function assumeBase(link: Link, older: readonly Link[], wasSkipped: WasSkipped): Link | undefined {
-  // Up to 1.1.0, no revision has a link, not even a copy. So each one stands for the one before it.
+  // Up to 1.1.0, revisions have neither `base` nor `copyOf`, so each is assumed to follow the one before it.
   const isUnlinked = link.operation !== undefined && link.base === undefined;
   return older.findLast(({ revision }) => isUnlinked || !wasSkipped(revision, link.revision));
 }

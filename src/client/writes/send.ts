@@ -1,7 +1,7 @@
 import { readReason } from '../../lib/describe-problem.ts';
 import { ExplainedError } from '../../lib/explained-error.ts';
 
-/** Sends a request with `body` as JSON, again during short outages. Returns the response of any other status. */
+/** Sends a request with `body` as JSON, and retries during short outages. Other error responses are returned. */
 export type Send = (
   method: 'GET' | 'POST' | 'PATCH',
   path: string,

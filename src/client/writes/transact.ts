@@ -13,16 +13,16 @@ export type Item = Schemas['TransactionItem'];
 export interface Fault {
   readonly objectId: string;
   readonly detail: string;
-  /** The plan that has one of its objects. */
+  /** The other plan that already owns one of this plan's objects, if that is the reason. */
   readonly owner?: string | undefined;
-  /** As the API words it, with a pointer into the write. */
+  /** The API's original error, with a JSON pointer relative to the write. */
   readonly error?: { readonly pointer: string; readonly detail: string };
 }
 
 export interface Terms {
   readonly isDryRun?: boolean;
   readonly updatesBenchmark: boolean;
-  /** For each write. */
+  /** Labels to store with the revision of each write. */
   readonly marks?: string[];
   readonly headers: Readonly<Record<string, string>>;
 }

@@ -15,7 +15,7 @@ export interface ValueChange {
 
 export interface Difference {
   readonly changes: ValueChange[];
-  /** Whether `changes` has all of them. */
+  /** False if `changes` was cut off at `maxChanges`. */
   readonly isComplete: boolean;
 }
 
@@ -37,7 +37,7 @@ export function findDifference(from: Plan, to: Plan): Difference {
 }
 
 const ids: ReadonlySet<string> = new Set(['objectId', '_org']);
-/** Clients choose the names of these members, so that even `objectId` is content. */
+/** Objects whose keys are chosen by clients, so that even a key named `objectId` is compared as content. */
 const freeObjects: ReadonlySet<string> = new Set(['/attributes', '/documents']);
 
 function* compareMembers(
@@ -100,7 +100,7 @@ function* compareLists(
     const at = `${path}/${escapeStep(key)}`;
     if (old.length === 1 && now.length === 1) yield* compareValues(at, old[0], now[0], isSamePlan);
     else {
-      // Nothing says which of several items with the same key belong together.
+      // Items with the same key cannot be paired, so those that differ are reported as removed and added.
       for (const item of without(old, now)) yield { path: at, from: item };
       for (const item of without(now, old)) yield { path: at, to: item };
     }

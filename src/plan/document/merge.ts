@@ -6,22 +6,25 @@ import { escapeStep } from './tree.ts';
 
 /** A value that both sides have changed. A member is absent if that side does not have the value. */
 export interface Conflict {
-  /** As in a difference: with the code, id or name of a list's item instead of its index. */
+  /** Like a JSON pointer, but with the code, ID, or name of a list's item instead of its index. */
   readonly path: string;
   readonly base?: Json;
   readonly mine?: Json;
   readonly theirs?: Json;
 }
 
-/** These say together what a member pays: a copay of one side and a coinsurance of the other would be a third price. */
+/**
+ * The properties of a benefit's price, which are merged as one value. Combining one side's copay with the other's
+ * coinsurance would give a price that neither side has set.
+ */
 export const priceMembers = ['covered', 'copay', 'coinsurance', 'per', 'deductibleApplies', 'text'];
 
 /** Objects whose entries are independent of each other, so that an absent one is the same as an empty one. */
 const dictionaries = /^\/(?:attributes|documents|premiums\/[^/]+\/(?:zipCodes|familyPrices))$/;
 
 /**
- * Applies the changes from `base` to `mine` to another successor of `base`. A value that both have changed stays as in
- * `theirs`, and is returned as a conflict.
+ * A three-way merge: applies the changes between `base` and `mine` to `theirs`. A value that both have changed stays as
+ * in `theirs`, and is returned as a conflict.
  */
 export function mergePlans(
   base: Plan,
@@ -30,22 +33,23 @@ export function mergePlans(
 ): { readonly plan: Plan; readonly conflicts: readonly Conflict[] } {
   const conflicts: Conflict[] = [];
   const plans = [base, mine, theirs];
-  // A copay that follows the benefits on every side is calculated, not merged: two changed benefits are no conflict.
+  // If the plan's copay is its highest benefit copay in all three versions, it is recalculated instead of merged, so
+  // that edits to two different benefits do not conflict.
   const isDerived = plans.every(hasHighestCopay);
   const sides = plans.map((each) => (isDerived ? withCopay(each, 0) : each)) as unknown as Sides<JsonObject>;
-  // Each side is a plan, and so is what they have in common with its changes.
+  // The cast holds because merging three plans gives the shape of a plan.
   const plan = mergeObjects('', sides, conflicts) as unknown as Plan;
   return { plan: isDerived ? withCopay(plan, findHighestCopay(plan)) : plan, conflicts };
 }
 
-/** The highest copay of a plan's benefits: so a list with a maximum copay has no plan that charges more. */
+/** Returns the highest copay of the benefits. As the plan's copay, it makes a maximum-copay filter cover them all. */
 export const findHighestCopay = ({ benefits = [] }: Pick<Plan, 'benefits'>): number =>
   Math.max(0, ...benefits.map(({ copay = 0 }) => copay));
 
 const hasHighestCopay = (plan: Plan): boolean =>
   plan.benefits !== undefined && plan.planCostShares.copay === findHighestCopay(plan);
 
-/** Returns a plan's own copay once it has other benefits: it follows them only if it was the highest before. */
+/** Returns the plan-level copay after the benefits change. It is recalculated only if it was their highest before. */
 export const findCopayAfter = (before: Plan, after: Pick<Plan, 'benefits'>): number =>
   hasHighestCopay(before) ? findHighestCopay(after) : before.planCostShares.copay;
 

@@ -2,7 +2,7 @@ import { canonical } from '../../lib/json/canonical.ts';
 import type { Plan } from '../types.ts';
 import { type Conflict, mergePlans } from './merge.ts';
 
-/** The plan without a change, or why later changes do not allow that. */
+/** The plan after a change is undone, or why later changes prevent the undo. */
 export type Reversed =
   | { readonly plan: Plan | undefined }
   | { readonly reason: string; readonly conflicts?: readonly Conflict[] };

@@ -1,4 +1,4 @@
-/** One relation of the indexed tree, and how to recognise its nodes in a document. */
+/** One type of node ("relation") in the indexed tree, such as `benefit`, and how to find such nodes in a document. */
 export interface TreeNode {
   readonly relation: string;
   /** The property that identifies a node. */
