@@ -49,7 +49,7 @@ const prefetchApart: Bun.BunPlugin = {
   },
 };
 
-/** That script needs only the states of the county table. A macro would fail in an installed package. */
+/** Reduces the county table to its states, for the prefetch script. A macro would fail in an installed package. */
 const statesOnly: Bun.BunPlugin = {
   name: 'states-only',
   setup({ onLoad }) {

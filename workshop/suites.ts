@@ -151,7 +151,7 @@ export const suites: readonly Suite[] = [
     lock: 'machine',
     long: true,
   }),
-  // The same for a Redis with replicas.
+  // The chaos test again, for a Redis with replicas.
   command('failover', 300, ['bun', 'workshop/main.ts', 'chaos', '--minutes', '2', '--replicas'], {
     tools: [engines],
     lock: 'machine',

@@ -24,7 +24,7 @@ export interface Job {
   readonly year: number;
   readonly set: FileSet;
   readonly states: readonly string[];
-  /** Those of `states` that do not have this year yet. */
+  /** The subset of `states` that do not have this year yet. */
   readonly adding: readonly string[];
 }
 

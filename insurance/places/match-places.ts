@@ -5,6 +5,7 @@ import { type Atlas, findCensusCounties } from './locate.ts';
 import { toKey, toWords } from './spelling.ts';
 import type { ZipCodes } from './zip-codes.ts';
 
+/** A county that a search for a place has found. */
 export interface Place extends County {
   /** The city that matched, or that of the ZIP code. */
   readonly city?: string;

@@ -20,6 +20,6 @@ export function withLowPriority(command: readonly string[]): string[] {
   return ['sh', '-c', script, 'sh', ...command];
 }
 
-/** The same for a process of Planbase. Only the consumers can wait. */
+/** Applies `withLowPriority` to a Planbase process if it is a consumer. The other roles cannot wait. */
 export const withPriorityOf = (role: string, command: readonly string[]): readonly string[] =>
   role.endsWith('-consumer') ? withLowPriority(command) : command;

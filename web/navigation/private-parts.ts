@@ -31,7 +31,7 @@ function readStored(): Parts | undefined {
 
 /** The texts by their keys. */
 let known = new Map<string, string>();
-/** Those that this tab has shown. */
+/** The texts that this tab has shown. */
 let shown: Parts = {};
 
 /** Takes over the storage, which another page of this tab may have changed. */

@@ -8,7 +8,7 @@ import { type Grant, hasEnded, isDue, toGrant } from '../../src/lib/grant.ts';
 import { refresh } from './provider.ts';
 
 interface TabGrant extends Grant {
-  /** The same in duplicated tabs. */
+  /** Identifies the grant. Duplicated tabs share this ID. */
   readonly id?: string;
   readonly refreshes?: number;
   /** As requested. */

@@ -16,7 +16,7 @@ export const ruleTexts = {
   costOfAnotherInsurer: 'Lowest cost from another insurer',
 } as const satisfies Record<string, Text>;
 
-/** That a plan is similar, and from whom, says more than that it is the cheapest. */
+/** Returns an option's label. It prefers "Similar plan from …", which says more than that the plan is the cheapest. */
 export function nameOption({ rules }: Option): string {
   const rule = rules.findLast((each) => each.startsWith('similar')) ?? rules.at(-1);
   return rule === undefined ? t('Lower cost, no more risk') : t(ruleTexts[rule]);

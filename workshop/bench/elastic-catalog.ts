@@ -1,4 +1,4 @@
-/** The same plans in a store of Planbase and in a plain index, which has one document with nested benefits for each. */
+/** Loads identical plans into a Planbase store and a plain index, where each is one document with nested benefits. */
 import { addCopies, defaultCopies } from '../../src/es/copies.ts';
 import { properties } from '../../src/es/generated/mapping.ts';
 import { tree } from '../../src/es/generated/tree.ts';

@@ -8,7 +8,7 @@ export interface Shape {
   readonly name: string;
   /** Returns a query, or the parameters of a list, for copays of at most this amount. */
   readonly toRequest: (copay: number) => object | string;
-  /** The same query, written with paths. */
+  /** Returns the query of `toRequest`, written with paths. */
   readonly toPathQuery?: (copay: number) => object;
   /** How many searches run at once. Default: one. */
   readonly clients?: number;

@@ -21,7 +21,7 @@ export function makeRandom(seed: number) {
       if (item === undefined) throw new Error('There is nothing to pick from.');
       return item;
     },
-    /** The same items in another order. */
+    /** Returns a copy of the items in random order. */
     shuffled<T>(items: readonly T[]): T[] {
       const left = [...items];
       return items.flatMap(() => left.splice(integer(0, left.length - 1), 1));

@@ -13,7 +13,7 @@ export type Choice = readonly [number, number, number, number];
 
 /** An atomic step of the protocol. */
 export interface Action {
-  /** The same as in src/store/PROTOCOL.md and in the failpoints of the code. */
+  /** The step's name in src/store/PROTOCOL.md and in the failpoints of the code. */
   readonly name: string;
   /** Whether the step exists with these bounds. Default: always. */
   readonly when?: (bounds: Bounds) => boolean;

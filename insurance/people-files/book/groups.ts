@@ -67,7 +67,10 @@ const toSaving = ({ saving, option }: Conclusion): number =>
 export const listContradictions = ({ client, quote }: Renewed): string[] =>
   quote?.renewal ? compareStated(client.stated, quote.renewal.previous) : [];
 
-/** The same for an automatic renewal. Without an income, the calculated premium is only the full price. */
+/**
+ * Says where the export states another premium for an automatic renewal than the calculated one. Without an income,
+ * nothing is compared, because the calculated premium is only the full price.
+ */
 export const listRenewalContradictions = ({ autoRenewed, request, quote }: Renewed): string[] =>
   quote?.renewal && request?.income !== undefined
     ? compareRenewed(autoRenewed?.netPremium, quote.renewal)

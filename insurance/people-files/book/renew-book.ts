@@ -61,7 +61,7 @@ export interface Renewals {
 const concurrency = 8;
 const runLength = 20;
 
-/** Those that a proposal compares. */
+/** The services that a proposal compares. */
 const services = ['primary-care', 'specialist'];
 
 export async function renewBook(

@@ -97,7 +97,7 @@ const unlessFamilyId =
 
 /** From the strongest to the weakest. */
 const clues: readonly Clue[] = [
-  // The same ID.
+  // The policies share an ID.
   { read: ({ rows: [row] }) => row.key, decide: () => 'join' },
   // Each row lists the whole household, and says who is on its policy.
   {
@@ -111,7 +111,7 @@ const clues: readonly Clue[] = [
     decide: (policies) =>
       listUncovered(policies).length < policies[0].people.filter((each) => !isCovered(each)).length && 'join',
   },
-  // The same street address or, without one, a phone number that only one last name has.
+  // The policies share a street address or, without one, a phone number that only one last name has.
   {
     read: unlessFamilyId(
       (policy, sharedPhones) =>
@@ -120,13 +120,14 @@ const clues: readonly Clue[] = [
     ),
     decide: (policies) => (fitSize(policies) ? 'join' : mayBeFamily(policies) && 'refuse'),
   },
-  // The same street address. Each row may have that person's own income, or only the first may have the household's.
+  // The policies share a street address. Each row may have that person's own income, or only the first may have the
+  // household's.
   {
     read: unlessFamilyId(toAddress),
     ignoresIncome: true,
     decide: (policies) => fitSize(policies) && (haveNoDifferences(policies) ? 'refuse' : 'remark'),
   },
-  // The same last name.
+  // The policies share a last name.
   {
     read: unlessFamilyId((policy) => toLastName(policy) && `${toLastName(policy)} ${toAddress(policy)}`),
     decide: (policies) => {

@@ -36,6 +36,7 @@ const amountColumns = [
 ];
 const dateColumns = ['birth', 'startDate', 'endDate'];
 
+/** The options for reading a census table. */
 export interface Reading {
   readonly purpose: Purpose;
   /** On which ages count. */
@@ -59,7 +60,7 @@ export interface CensusTable extends Reading {
   readonly columns: readonly ReadColumn[];
   /** The columns that are read. */
   readonly named: ReadonlyMap<string, ReadColumn>;
-  /** The same by meaning, such as `status` and `status#2` under `status`. */
+  /** The entries of `named`, grouped by meaning, such as `status` and `status#2` under `status`. */
   readonly byMeaning: ReadonlyMap<string, readonly (readonly [string, ReadColumn])[]>;
   /** The positions of numbers to the right of the header. A comma without quotes moves the rest of its row there. */
   readonly strayColumns: readonly number[];

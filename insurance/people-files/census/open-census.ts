@@ -23,7 +23,7 @@ import { createHider } from './secrets.ts';
 
 export interface Corrections {
   readonly given?: readonly Correction[];
-  /** Those for the file's headers apply, unless `given` says otherwise. */
+  /** Corrections saved earlier. They apply if they match the file's headers, unless `given` says otherwise. */
   readonly saved?: readonly SavedCorrections[];
 }
 

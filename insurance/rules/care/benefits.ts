@@ -3,7 +3,7 @@ import type { Benefit, Plan } from '../../../src/plan/types.ts';
 /** A service with its price, of either kind that plans have. */
 export type Service = Omit<Benefit, '_org' | 'objectId' | 'objectType'> & {
   readonly id: string;
-  /** That of one of the `linkedPlanServices`, which applies to it instead of the plan's. */
+  /** The deductible of an item of `linkedPlanServices`, which applies to that service instead of the plan's. */
   readonly ownDeductible?: number;
 };
 

@@ -20,7 +20,7 @@ export interface Phase {
 export interface Tariff {
   /** The last one never ends. */
   readonly phases: readonly Phase[];
-  /** The same without a limit on visits. */
+  /** The phases as they would be without a limit on visits. */
   readonly unlimitedPhases: readonly Phase[];
   /** The benefit's own, whatever the phase. */
   readonly copay: number;

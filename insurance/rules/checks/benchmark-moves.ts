@@ -24,7 +24,7 @@ export interface StoredMarket extends MarketName {
   readonly declared: DeclaredPlans;
   /** What the change declares as the whole market, if it does. */
   readonly redeclared?: BenchmarkPlans | undefined;
-  /** Those of the declared, redeclared, and optional plans that are stored. */
+  /** The stored plans among the declared, redeclared, and optional ones. */
   readonly plans: readonly Plan[];
 }
 

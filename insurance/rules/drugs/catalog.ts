@@ -11,7 +11,7 @@ export interface CatalogDrug {
   /** Without the strength and form, such as `ELIQUIS`. Undefined for a generic. */
   readonly brand: string | undefined;
   readonly genericRxcui: string | undefined;
-  /** The same for all brands and packages of one ingredient, strength and form. */
+  /** A key that all brands and packages of one ingredient, strength, and form share. */
   readonly medicine: string;
   readonly isRetired: boolean;
   /** Its name, if it is one of `commonBrands`. */

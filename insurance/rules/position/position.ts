@@ -102,7 +102,7 @@ function* listUnrated(choice: PositionChoice, { plans, planYear }: StateMarket):
 interface Rivals {
   /** A plan with several premiums in the area competes with its lowest. */
   readonly premiums: ReadonlyMap<PlanCard, number>;
-  /** Those whose premium is unknown somewhere in the area. */
+  /** The plans whose premium is unknown somewhere in the area. */
   readonly unpriced: ReadonlySet<PlanCard>;
 }
 

@@ -20,7 +20,7 @@ export interface Facts {
 
 interface Shopping {
   readonly findStart: (known: Known) => Day;
-  /** Those of earlier quotes in the same place. They are updated. */
+  /** What earlier quotes in the same place have found out. This object is updated. */
   readonly facts?: Facts;
   readonly renewalYear?: number | undefined;
   readonly policy?: Policy | undefined;

@@ -27,7 +27,7 @@ export interface Basis extends Means {
   readonly law: YearLaw;
   readonly state: string;
   readonly householdSize: number;
-  /** Those whom the request lists. */
+  /** The people whom the request lists. */
   readonly people: readonly QuotePerson[];
   /** The current month's, if the request states it. */
   readonly monthlyIncome?: number | undefined;

@@ -19,6 +19,7 @@ export interface Figures {
   readonly earlier?: Pipeline | undefined;
 }
 
+/** The result of one request for the pipeline's status: its figures, or why there are none. */
 export type Reading = Figures | Silence;
 
 /** A busy consumer finishes a batch within this time. */

@@ -46,7 +46,7 @@ export function readExamples(contract: Contract, org?: string): Examples {
     return ids.has(value) ? `${org}:${value}` : value;
   };
   const { examples } = contract.paths['/v1/search'].post.requestBody.content['application/json'];
-  // That one finds the plan which the introduction of Swagger UI creates.
+  // Leave out the example `physical`, which finds the plan that the introduction in Swagger UI creates.
   const { physical: _, ...ofSample } = examples;
   const ofContract = Object.values(ofSample).map(({ summary, value }) => ({
     title: summary,

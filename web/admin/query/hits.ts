@@ -12,7 +12,7 @@ export type Mark = 'Hit' | 'Inner hit';
 
 export interface PlanHits {
   readonly planId: string;
-  /** That of the plan as it was indexed. */
+  /** The ETag of the plan as it was indexed. */
   readonly etag: string;
   /** By the ID of the object. */
   readonly marks: ReadonlyMap<string, Mark>;

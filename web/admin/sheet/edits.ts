@@ -159,7 +159,7 @@ function setSlot(draft: Draft, plans: readonly Plan[], cell: Cell, slot: Slot, v
   const { stored, edited } = readField(draft, plans, cell);
   if (edited === undefined) return draft;
   const whole = slot.write(edited, value);
-  // The same rates can be stored in several forms.
+  // Compare slot by slot, because equal rates can be stored in several forms.
   const isStored =
     stored !== undefined && cell.field.slots?.every((each) => isSame(each.read(whole), each.read(stored)));
   return setCell(draft, plans, cell, isStored ? stored : whole);

@@ -4,6 +4,7 @@ import { present } from '../../../insurance/rules/document/make.ts';
 import { equal, type Json } from '../../../src/lib/json/value.ts';
 import type { Plan, Premium } from '../../../src/plan/types.ts';
 
+/** The result of parsing a cell's text: a value, or an error message. */
 export type Reading<Value> = { readonly value: Value | undefined } | { readonly error: string };
 
 /** The arguments that make a field again, even if no stored variant has it. */
@@ -26,7 +27,7 @@ export const readSlot = (slot: Slot | undefined, whole: unknown): unknown =>
 
 /** A value is undefined if the plan does not have it. */
 export interface Field<Value = unknown> {
-  /** The same in all variants and years of a plan, and like a path of `findDifference`. */
+  /** Identifies the field across all variants and years of a plan. It looks like a path of `findDifference`. */
   readonly key: string;
   readonly name: string;
   /** Values that come and go with this one: the amounts of a linked service. */

@@ -13,7 +13,7 @@ const kinds = { 'small-group': 'Small-group plans', ichra: 'Individual coverage 
 /** Asks for a census, and for what the employer offers. */
 export function CensusForm(props: {
   readonly inputs: Inputs;
-  /** Those of the employer's place, if it has several. */
+  /** The counties of the employer's place, if it has several. */
   readonly counties: readonly Place[];
   readonly isBusy: boolean;
   /** Then the next step is to print. */

@@ -36,7 +36,7 @@ export interface Saved {
   readonly members?: readonly Member[] | undefined;
   /** An ID for each time it was saved. They tell whether a copy is older, newer, or was changed separately. */
   readonly versions?: readonly string[] | undefined;
-  /** Those that the broker has not reviewed yet. */
+  /** The conflicts that the broker has not reviewed yet. */
   readonly conflicts?: readonly Conflict[] | undefined;
 }
 

@@ -10,7 +10,7 @@ import type { Place } from '../bench.ts';
 
 const index = 'plain';
 const timeoutMs = 120_000;
-/** The same as in `openOwnIndex`. */
+/** These settings match the ones in `openOwnIndex`. */
 const settings = { number_of_shards: 1, number_of_replicas: 0, refresh_interval: '-1' };
 
 /** Creates an empty index that can search the same values of these plans as Planbase can. */

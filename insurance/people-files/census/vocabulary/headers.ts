@@ -26,7 +26,7 @@ export const meanings = {
     headers: 'eid, id number, number/no/num, file/badge/payroll/personnel id/number/no',
     reads: 'first',
   },
-  /** The same for all members of a family, or the ID of a dependent's employee. */
+  /** An ID that all members of a family share, or the ID of a dependent's employee. */
   familyId: {
     label: 'family ID',
     headers: 'family/household/subscriber/sponsor id/number/no, household',

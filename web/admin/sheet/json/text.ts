@@ -11,6 +11,7 @@ export interface Fault {
   readonly detail: string;
 }
 
+/** A range of characters in the editor's text. */
 interface Place {
   /** From 1. */
   readonly line: number;
@@ -25,6 +26,7 @@ export interface Mistake extends Place {
 
 const start: Place = { line: 1, offset: 0, length: 0 };
 
+/** The result of parsing the editor's text: a plan, or a mistake. */
 type Reading = { plan: Plan; mistake?: undefined } | { plan?: undefined; mistake: Mistake };
 
 export const toText = (plan: Plan): string => JSON.stringify(plan, null, 2);
