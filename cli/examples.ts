@@ -36,6 +36,7 @@ interface Target {
   readonly print: Print;
 }
 
+/** What is needed to read the example plans: the location of their files, and the organization that gets them. */
 type Reading = Pick<Target, 'instance' | 'token' | 'org'>;
 
 const toOrg = ({ org, token }: Reading) => org ?? readClaim(token, 'org');
