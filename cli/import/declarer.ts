@@ -70,13 +70,13 @@ export class Declarer {
       return true;
     } catch (error) {
       if (!(error instanceof ResponseError)) throw error;
-      this.#excuse({ market, body }, error);
+      this.#tolerateOrThrow({ market, body }, error);
       return false;
     }
   }
 
   /** Throws unless the import can do without a declaration that was refused. */
-  #excuse({ market, body }: Declaration, { status, message }: ResponseError): void {
+  #tolerateOrThrow({ market, body }: Declaration, { status, message }: ResponseError): void {
     // Ignore a refused withdrawal of sources. A caller who may not write to the market cannot change its plans either,
     // and gets an error for each plan.
     if (body.sources?.length === 0 && [400, 401, 403].includes(status)) return;

@@ -118,7 +118,7 @@ export class Sender {
     this.hasResponse = false;
     const ended = new AbortController();
     const running = AbortSignal.any([signal, ended.signal]);
-    running.addEventListener('abort', () => this.#report());
+    running.addEventListener('abort', () => this.#wakeWaiters());
     this.#readLines(running).catch((error: unknown) => {
       this.#failure = { error };
       ended.abort();
@@ -151,7 +151,7 @@ export class Sender {
     let isDue = false;
     const timer = setTimeout(() => {
       isDue = true;
-      this.#report();
+      this.#wakeWaiters();
     }, gatherMs);
     const isFull = () => this.#pending.length >= maxRequestLines || this.#pendingBytes >= this.#requestBytes;
     await this.#until(() => isDue || this.#sourceEnded || isFull(), signal);
@@ -228,7 +228,7 @@ export class Sender {
       this.#failure = { error };
       throw error;
     }
-    this.#report();
+    this.#wakeWaiters();
   }
 
   /** Reads the source until it or the session ends. Waits while too many lines are pending. */
@@ -236,7 +236,7 @@ export class Sender {
     const hasRoom = () => this.#pending.length < maxPending && this.#pendingBytes < maxPendingBytes;
     while (!signal.aborted) {
       this.#completeUnsent();
-      this.#report();
+      this.#wakeWaiters();
       if (this.#sourceEnded) return;
       if (hasRoom()) await this.#read();
       else await this.#until(hasRoom, signal);
@@ -262,7 +262,7 @@ export class Sender {
     while (!signal.aborted && !condition()) await this.#changed.promise;
   }
 
-  #report(): void {
+  #wakeWaiters(): void {
     this.#changed.resolve();
     this.#changed = Promise.withResolvers();
   }

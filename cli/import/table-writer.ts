@@ -109,7 +109,7 @@ export class TableWriter {
       const batch = this.#batcher.take(open);
       const committed = await this.#batcher
         .commit(this.#send, batch, terms)
-        .catch((error) => this.#excuse(batch, error));
+        .catch((error) => this.#tolerateOrThrow(batch, error));
       if (committed === undefined) break;
       for (const [plan, faults] of committed.ended) {
         open.delete(plan);
@@ -123,7 +123,7 @@ export class TableWriter {
   }
 
   /** Throws unless lines can take the place of a transaction that has failed. */
-  #excuse([plan]: readonly Variants[], error: unknown): undefined {
+  #tolerateOrThrow([plan]: readonly Variants[], error: unknown): undefined {
     if (!(error instanceof ResponseError)) throw error;
     // A token that may only read cannot try out a transaction. That says nothing about the import itself.
     if (error.status === 403 && this.#terms.isDryRun) return;

@@ -39,41 +39,41 @@ export interface RunRecord {
   isComplete: boolean;
 }
 
-type Place = Pick<Instance, 'root' | 'top'>;
+type Folders = Pick<Instance, 'root' | 'top'>;
 
 /** Not among the reports, which people share: the address of Elasticsearch may have a password. */
-const recordFolder = ({ top }: Place) => join(top, 'test-runs');
+const recordFolder = ({ top }: Folders) => join(top, 'test-runs');
 
 /** A suite that was skipped, or has not run to its end, has a reason. */
 export const hasPassed = ({ failed, reason }: SuiteResult): boolean => failed === 0 && reason === undefined;
 
-export function beginRecord({ root }: Place, selection: Selection, seed: number): RunRecord {
+export function beginRecord({ root }: Folders, selection: Selection, seed: number): RunRecord {
   const startedAt = new Date().toISOString();
   return { selection, seed, tree: readWorkingTree(root), startedAt, attempts: [], isComplete: false };
 }
 
-export function saveRecord(place: Place, record: RunRecord): void {
-  makeFolder(place.top);
-  makeFolder(recordFolder(place));
-  const path = join(recordFolder(place), Bun.hash(JSON.stringify(record.selection)).toString(16));
+export function saveRecord(folders: Folders, record: RunRecord): void {
+  makeFolder(folders.top);
+  makeFolder(recordFolder(folders));
+  const path = join(recordFolder(folders), Bun.hash(JSON.stringify(record.selection)).toString(16));
   // The run may be killed at any moment.
   writeFileSync(`${path}.new`, JSON.stringify(record, null, 2), { mode: 0o600 });
   renameSync(`${path}.new`, `${path}.json`);
 }
 
 /** Leaves out a result if the working tree has changed, because it says nothing about the recorded one. */
-export function recordResult(place: Place, record: RunRecord, [chosen, result]: Result): void {
-  if (!Bun.deepEquals(readWorkingTree(place.root), record.tree)) return;
+export function recordResult(folders: Folders, record: RunRecord, [chosen, result]: Result): void {
+  if (!Bun.deepEquals(readWorkingTree(folders.root), record.tree)) return;
   record.attempts.push({ title: toTitle(chosen), result: { ...result, tests: listSlowest(result.tests) } });
-  saveRecord(place, record);
+  saveRecord(folders, record);
 }
 
 /**
  * Returns the latest run that has not passed and agrees with all that is given. Throws an ExplainedError if there is
  * none, or if the code has changed since.
  */
-export function findRunToResume(place: Place, given: Selection): RunRecord {
-  const folder = recordFolder(place);
+export function findRunToResume(folders: Folders, given: Selection): RunRecord {
+  const folder = recordFolder(folders);
   const [record] = (existsSync(folder) ? readdirSync(folder) : [])
     .filter((name) => name.endsWith('.json'))
     .map((name): RunRecord => JSON.parse(readFileSync(join(folder, name), 'utf8')))
@@ -82,7 +82,7 @@ export function findRunToResume(place: Place, given: Selection): RunRecord {
   const refuse = (reason: string) => new ExplainedError(`${reason} Start a new run, without --resume.`);
   if (record === undefined) throw refuse('There is no unfinished run with these suites and options.');
   if (record.tree === undefined) throw refuse('Only a run in a Git clone can be resumed.');
-  if (!Bun.deepEquals(readWorkingTree(place.root), record.tree))
+  if (!Bun.deepEquals(readWorkingTree(folders.root), record.tree))
     throw refuse(`The working tree has changed since ${describeRun(record)}.`);
   return record;
 }

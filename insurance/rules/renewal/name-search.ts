@@ -70,8 +70,8 @@ export function searchByName(
   const withId = findById(plans, text);
   if (withId.length > 0) return { plans: withId, isInexact: false };
   // A single letter may mark a variant, as in `Silver-D`.
-  const telling = typed.filter((word) => !fillers.has(word) && !/^\D$/.test(word));
-  const needed = telling.length > 0 ? telling : typed;
+  const distinctive = typed.filter((word) => !fillers.has(word) && !/^\D$/.test(word));
+  const needed = distinctive.length > 0 ? distinctive : typed;
   const fits = plans.map((plan) =>
     (plan.variantNames ?? [])
       .map((planName) => fit({ ...plan, planName }, typed, needed))

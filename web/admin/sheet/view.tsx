@@ -96,7 +96,7 @@ function useVariants(objectId: string, opened: readonly Stored[]) {
 const findNewest = (items: readonly (Stored | Written)[]) =>
   Math.max(0, ...items.map(({ revision }) => revision));
 
-interface Place {
+interface ViewState {
   readonly tab: AnyTab;
   readonly showsJson?: boolean;
   readonly cell?: Cell;
@@ -129,7 +129,7 @@ function PlanSheet({ objectId, opened }: { readonly objectId: string; readonly o
     async () => (showsLastYear ? readLastYear(objectId) : undefined),
     `${showsLastYear}`,
   );
-  const [place, setPlace] = useState<Place>({ tab: 'Cost sharing', showsJson: draft.json !== undefined });
+  const [place, setPlace] = useState<ViewState>({ tab: 'Cost sharing', showsJson: draft.json !== undefined });
   useLayoutEffect(() => {
     if (place.cell && place.takesFocus) document.getElementById(toCellId(place.cell))?.focus();
   }, [place]);
