@@ -27,7 +27,7 @@ export function readConfig(
 ): Config {
   const mistakes: string[] = [];
   const given = withFiles(withoutServiceLinks(variables), names, mistakes);
-  // Sentinels know the address.
+  // With Sentinels, `REDIS_URL` is optional. A placeholder will do, because they supply the primary's address.
   const env = isSet(given, 'REDIS_SENTINELS')
     ? { ...given, REDIS_URL: given['REDIS_URL'] || 'redis://redis' }
     : given;

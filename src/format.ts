@@ -5,8 +5,8 @@
 export const storeFormat = 3;
 
 /**
- * The lowest format in which this version leaves a store, so that its processes can run beside earlier ones, and these can
- * return. Data of a lower one is upgraded (`src/store/upgrade.ts`). Indices still have this format.
+ * The oldest data format that this version uses without upgrading it. Earlier versions can run beside this one on such
+ * data, and a rollback stays possible. Older data is upgraded (`src/store/upgrade.ts`). Indices still have this format.
  */
 export const sharedFormat = 2;
 
@@ -21,5 +21,5 @@ export function describeNewer(what: string, format: number): string {
 /** The format of a store into which a backup is being restored. No process works on it. */
 export const restoringFormat = 0;
 
-/** Why requests to such a store are refused. */
+/** The error message for requests during a restore. */
 export const restoringDetail = 'The store is being restored from a backup.';

@@ -1,7 +1,7 @@
 /**
  * The names that a store uses in Redis, RabbitMQ and Elasticsearch. Installations that share engines have different
- * prefixes. Their names never collide: a prefix contains neither `.` nor `:`, and only names of generations end with a
- * number.
+ * prefixes. Their names never collide: a prefix contains neither `.` nor `:`, and only the names of generations
+ * (physical search indices) end with a number.
  */
 export class Names {
   /** The prefix of every name. */

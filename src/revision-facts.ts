@@ -4,7 +4,10 @@
  * so any of them may be absent. When you add one, the compiler names the tables that lack it.
  */
 export interface Facts {
-  /** The stored revision that the commit replaced; 0 if the organization had none. Without it, a revision is unlinked. */
+  /**
+   * The stored revision that the commit replaced; 0 if the organization had none. If absent, the revision has no link
+   * to its predecessor.
+   */
   readonly base?: number;
   /** The lost revision that `recover` has written again. */
   readonly copyOf?: number;
@@ -29,7 +32,10 @@ export function pickFacts(source: Source): Facts {
   );
 }
 
-/** Returns undefined if there are none. Redis gets them as text, because its JSON encoder would round a revision. */
+/**
+ * Returns the facts as JSON; undefined if there are none. Redis gets them as text, because its JSON encoder would round
+ * a revision.
+ */
 export function encodeFacts(source: Source): string | undefined {
   // Generated Java clients send an empty list for an absent one.
   const marks = source.marks?.length ? source.marks : undefined;

@@ -6,8 +6,8 @@ import { explain, type Trust, verify } from './verify.ts';
 export type ExtractToken = (authorization: string) => Promise<string | undefined>;
 
 /**
- * Has room for tokens of some KiB of more than 5 000 callers. A token is verified again after five minutes, so changes
- * of keys and rules take effect by then.
+ * The cache has room for more than 5,000 tokens of about 1 KiB. A token is verified again after five minutes, so
+ * changes of keys and rules take effect by then.
  */
 const defaultLimits: TokenCacheLimits = { bytes: 16_777_216, lifetimeMs: 300_000 };
 
@@ -114,7 +114,7 @@ export class TokenCache {
       // `max` stays unset, because it would allocate memory for all entries up front.
       maxSize: bytes,
       sizeCalculation: (principal, header) => countBytes(header, principal),
-      // Tokens expire by the time of day, to the millisecond.
+      // Tokens expire by the wall clock, so the cache reads that clock, and does so at every lookup.
       perf: Date,
       ttlResolution: 0,
     });
@@ -134,7 +134,7 @@ export class TokenCache {
 
   set(header: string, principal: Principal): void {
     const ttl = Math.min(principal.expiresAtS * 1_000 - Date.now(), this.#lifetimeMs);
-    // The clock tolerance accepts tokens after their expiry. The library would keep a ttl of 0 for ever.
+    // A token may have expired by now. It must not be cached then, because `LRUCache` keeps a `ttl` of 0 forever.
     if (ttl > 0) this.#principals.set(header, principal, { ttl });
   }
 
@@ -143,7 +143,7 @@ export class TokenCache {
   }
 }
 
-/** Assumes two copies of the header's text at most. */
+/** Estimates the size of a cache entry, assuming at most two copies of the header's text. */
 function countBytes(header: string, { scopes, subject, name = '', org = '' }: Principal): number {
   let bytes = overheadBytes + 2 * (header.length + subject.length + name.length + org.length);
   for (const scope of scopes) bytes += scopeBytes + 2 * scope.length;

@@ -5,11 +5,14 @@ import type { Principal } from './principal.ts';
 export interface AccessRules {
   /** The claim that names the organization; undefined if tokens are not bound to one. */
   readonly orgClaim: string | undefined;
-  /** Value of that claim, or verified address of a person → organization. Other values name it themselves. */
+  /**
+   * Maps a value of `orgClaim`, or a verified email address, to an organization. An unlisted value of the claim is
+   * itself the organization's name.
+   */
   readonly orgs: ReadonlyMap<string, string>;
-  /** Default: `roles`. */
+  /** The claim that lists the caller's roles. Default: `roles`. */
   readonly rolesClaim?: string | undefined;
-  /** Scope or role in a token, or `*` for every token → the scopes that it grants, besides itself. */
+  /** Maps a scope or role in a token to the further scopes that it grants. The key `*` applies to every token. */
   readonly grants: ReadonlyMap<string, readonly string[]>;
   /** Whether the claim `permissions` counts even if the token has scopes for Planbase. */
   readonly addsPermissions: boolean;
@@ -18,9 +21,12 @@ export interface AccessRules {
 /** Rules for the claims of a token. */
 export interface ClaimRules extends AccessRules {
   readonly issuer: string;
-  /** The token must be for one of them. */
+  /** The accepted audiences, of which a token must name at least one. */
   readonly audiences: readonly string[];
-  /** If set, `orgs` must list this claim's value or the bearer's address, even if tokens are bound to no organization. */
+  /**
+   * If set, `orgs` must list this claim's value or the bearer's verified email address, even if tokens are bound to no
+   * organization.
+   */
   readonly listedClaim?: string;
   /** Maximum time from issue to expiry. */
   readonly maxLifetimeS: number;
@@ -89,7 +95,7 @@ function checkAudience({ aud, client_id: client }: JWTPayload, accepted: readonl
     );
 }
 
-/** Also applies to `plans:admin`, which needs no organization otherwise. */
+/** Enforces `listedClaim`. This also applies to tokens with `plans:admin`, which otherwise need no organization. */
 function checkListed(payload: JWTPayload, { listedClaim, orgs }: ClaimRules): void {
   if (listedClaim === undefined || findByAddress(payload, orgs) !== undefined) return;
   if (valuesIn(payload, listedClaim).some((value) => typeof value === 'string' && orgs.has(value))) return;
@@ -106,7 +112,7 @@ function readName({ name, preferred_username: username, email }: JWTPayload): Pi
   return found === undefined ? {} : { name: found };
 }
 
-/** Controls, lone surrogates, line separators, and what reverses the text that follows. */
+/** Control characters, lone surrogates, line separators, and characters that change the direction of text. */
 const unprintable = /[\p{Cc}\p{Cs}\u2028-\u202E\u2066-\u2069]/u;
 
 function readOrg(payload: JWTPayload, { orgClaim, orgs }: AccessRules): Pick<Principal, 'org' | 'orgFault'> {
@@ -187,7 +193,10 @@ function scopesIn(payload: JWTPayload, claim: 'scope' | 'scp'): readonly string[
   });
 }
 
-/** Some issuers name the rights of programs, or of people, in these claims; others use them for something else. */
+/**
+ * Reads a claim such as `roles` or `permissions`. Anything but strings in a list is ignored, because some issuers use
+ * these claims for other purposes.
+ */
 function rolesIn(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.filter((role) => typeof role === 'string') : [];
 }

@@ -3,7 +3,7 @@ import { toFamily } from '../lib/networks.ts';
 
 /**
  * Returns the key by which limits count an anonymous caller: its IPv4 address, or its IPv6 /64, because one device can
- * use every address of that.
+ * use every address of that network.
  *
  * @param peer the other end of the connection
  * @param forwardedFor only its last entry is from the proxy; the client can write the others
@@ -38,7 +38,7 @@ function normalize(text: string): string | undefined {
     .map((half) => (half === '' ? [] : half.split(':')));
   const groups = [...head, ...Array<string>(8 - head.length - tail.length).fill('0'), ...tail];
   if (groups.slice(0, 6).join(':') !== '0:0:0:0:0:ffff') return groups.join(':');
-  // A socket that listens on IPv6 shows IPv4 clients like this (RFC 4291 §2.5.5.2).
+  // An IPv4-mapped address, which is how a socket that listens on IPv6 shows IPv4 clients (RFC 4291 §2.5.5.2).
   const pairs = groups.slice(6).map((group) => Number.parseInt(group, 16));
   return pairs.flatMap((pair) => [pair >> 8, pair & 0xff]).join('.');
 }

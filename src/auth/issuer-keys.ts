@@ -6,7 +6,7 @@ import type { Logger } from '../lib/log.ts';
 /** The issuer, and how long its keys are used. */
 export interface IssuerKeysSettings {
   readonly issuer: string;
-  /** Where the issuer is set, if not in `AUTH_ISSUER`. */
+  /** The setting that names this issuer, for error messages. Default: `AUTH_ISSUER`. */
   readonly setting?: string | undefined;
   /** Older keys are fetched again in the background. */
   readonly refreshMs: number;
@@ -32,11 +32,11 @@ interface KeySet {
   readonly fetchedMs: number;
 }
 
-/** Time for which unknown keys cause no fetch, after one that did not find such a key. */
+/** After a fetch has failed to find a token's unknown key, unknown keys cause no further fetch for this long. */
 const cooldownMs = 5_000;
 /** Time until the next background attempt if the issuer fails. */
 const retryMs = 10_000;
-/** Time between attempts for which requests wait. */
+/** After a failed fetch, requests get the same error for this long instead of fetching again. */
 const minRetryMs = 1_000;
 
 /**
@@ -57,7 +57,7 @@ export class IssuerKeys {
   readonly #logger: Logger;
   #keys: KeySet | undefined;
   #fetching: Promise<KeySet> | undefined;
-  /** For the next fetch in the background. */
+  /** The timer of the next background fetch. */
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Time of the last fetch for an unknown key that did not find it. */
   #missedMs = Number.NEGATIVE_INFINITY;
@@ -86,7 +86,7 @@ export class IssuerKeys {
       const isCoolingDown = performance.now() - this.#missedMs < cooldownMs;
       if (!(error instanceof errors.JWKSNoMatchingKey) || isCoolingDown) throw error;
     }
-    // The issuer may sign with a new key at once.
+    // The key is unknown. Fetch the keys again, because an issuer may sign with a new key as soon as it publishes it.
     const fetched = await this.#fetch();
     try {
       return await findIn(fetched, header, token);
@@ -96,7 +96,10 @@ export class IssuerKeys {
     }
   };
 
-  /** Fetches the keys. Returns why that fails until an operator acts; undefined if it works. Rejects in an outage. */
+  /**
+   * Fetches the keys. Returns a description of a failure that only an operator can fix, or undefined on success.
+   * Rejects in an outage.
+   */
   async findRefusal(): Promise<string | undefined> {
     try {
       const keys = await fetchKeys(this.#settings.issuer);
@@ -178,7 +181,7 @@ function describeRefusal(error: unknown, setting: string): string | undefined {
   if (error instanceof WrongIssuerError) return `${error.message}. ${advice}`;
   if (error instanceof errors.JWKSInvalid) return `${noKeys}. ${advice}`;
   if (error instanceof SyntaxError) return `The identity provider's answer is not JSON. ${advice}`;
-  // An outage of DNS has the code EAI_AGAIN.
+  // ENOTFOUND means a wrong host name. An outage of DNS has the code EAI_AGAIN instead.
   if (error instanceof Error && 'code' in error && error.code === 'ENOTFOUND')
     return `The identity provider's host name does not exist. ${advice}`;
   return describeRefusedTls(error, 'The identity provider', setting);

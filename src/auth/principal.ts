@@ -2,7 +2,7 @@
 export interface Principal {
   /** The token's `sub` claim. */
   readonly subject: string;
-  /** What people call the caller. It is personal data, so never log it. */
+  /** The caller's display name. It is personal data, so never log it. */
   readonly name?: string;
   /** The token's `iss` claim. */
   readonly issuer: string;

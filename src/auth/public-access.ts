@@ -7,7 +7,7 @@ import type { Principal } from './principal.ts';
 export interface PublicAccess {
   readonly org: string;
   readonly trustedProxies: BlockList | undefined;
-  /** Called for a request with `X-Forwarded-For` whose sender is not one of them. */
+  /** Called for a request with `X-Forwarded-For` whose sender is not in `trustedProxies`. */
   readonly onUntrustedProxy: () => void;
 }
 

@@ -5,13 +5,13 @@ type SignOut = 'page' | 'provider';
 
 /** The endpoints of the authorization code flow (RFC 6749 §4.1), with which users get a token. */
 export interface SignIn {
-  /** With the parameters that this issuer needs, which take precedence over those of a page. */
+  /** Includes the query parameters that this issuer needs, which take precedence over those that a page adds. */
   readonly authorizationUrl: string;
   readonly tokenUrl: string;
   /** What else the page needs to check answers and to sign out. */
   readonly provider?: {
     readonly issuer: string;
-    /** Of ID tokens. */
+    /** The algorithms with which the issuer signs ID tokens. */
     readonly algorithms: unknown;
     readonly revocationUrl: string | undefined;
     readonly signOutUrl: string | undefined;

@@ -20,7 +20,7 @@ const algorithms = [
   'ES256',
   'ES384',
   'ES512',
-  // RFC 9864 replaces the first name by the second one.
+  // RFC 9864 replaces the name `EdDSA` by `Ed25519`.
   'EdDSA',
   'Ed25519',
 ];
@@ -40,7 +40,7 @@ function chooseIssuer([first, ...others]: readonly [Trust, ...Trust[]], token: s
     const { iss } = decodeJwt(token);
     return others.find(({ issuer }) => issuer === iss) ?? first;
   } catch {
-    // The verification says what is wrong.
+    // The token is malformed, which `verifySignature` then reports.
     return first;
   }
 }

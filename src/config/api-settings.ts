@@ -3,7 +3,6 @@ import { optional, setting } from './setting.ts';
 
 const gib = 1_073_741_824;
 
-/** Requests. */
 export const requestSettings = {
   bodyBytes: setting(
     'BODY_BYTES',
@@ -138,7 +137,7 @@ export const requestSettings = {
   ),
 };
 
-/** Cache and feed. */
+/** Settings of the in-memory caches and the change feed. */
 export const feedSettings = {
   cacheBytes: setting(
     'CACHE_BYTES',

@@ -3,14 +3,15 @@ export const toCollectorVariables = (role: string): Readonly<Record<string, stri
   role === 'api' ? ofApi : ofAll;
 
 /**
- * The collector lets garbage grow with the memory that it believes the machine to have. With less than this, it runs so
- * often that it takes much of a short request's time.
+ * The collector lets garbage grow with the memory that it believes the machine to have. With less than these 128 MiB,
+ * it runs so often that it takes much of a short request's time.
  */
 const ofAll = { BUN_JSC_forceRAMSize: '134217728' };
 
 /**
- * The heap is mostly markets and cached plans, which stay, so it needs only 15% of room for garbage. That is 0.13 of the
- * heap. Unless the ratio is lower, every second collection would visit all that stays.
+ * The API's heap is mostly long-lived rates and cached plans, so it may grow by only 15% between full collections. That
+ * room is 0.13 of the grown heap. `minEdenToOldGenerationRatio` must be lower than that, or every second collection
+ * would be a full one.
  */
 const ofApi = {
   ...ofAll,

@@ -3,17 +3,17 @@ import { type Field, url } from './fields.ts';
 /** An issuer whose tokens are accepted, as `AUTH_ISSUERS` describes it. */
 export interface Issuer {
   readonly issuer: string;
-  /** Default: that of `AUTH_AUDIENCE`. */
+  /** The accepted audiences. Default: the value of `AUTH_AUDIENCE`. */
   readonly audiences?: readonly string[];
-  /** Default: that of `AUTH_ORG_CLAIM`. */
+  /** The claim that names the organization. Default: the value of `AUTH_ORG_CLAIM`. */
   readonly orgClaim?: string;
-  /** Value of that claim, or verified address of a person → organization. */
+  /** Maps a value of `orgClaim`, or a verified email address, to an organization. */
   readonly orgs: ReadonlyMap<string, string>;
   /** Whether a token that matches no entry of `orgs` is rejected. */
   readonly onlyListedOrgs?: boolean;
-  /** Default: `roles`. */
+  /** The claim that lists the caller's roles. Default: `roles`. */
   readonly rolesClaim?: string;
-  /** Scope or role in a token, or `*` for every token → the scopes that it grants. */
+  /** Maps a scope or role in a token to the scopes that it grants. The key `*` applies to every token. */
   readonly grants: ReadonlyMap<string, readonly string[]>;
 }
 

@@ -32,7 +32,7 @@ If any setting is invalid, the process lists every error and exits with code 1 (
 ## Common settings
 `;
 
-/** No process reads these, so they are not among `settings`. */
+/** Only commands read these variables, and no server process does, so they are not among `settings`. */
 const commandSettings = `
 ## Settings of the commands
 Only the [commands](commands.md) read these variables. \`_FILE\` works only for the client's ID and secret.

@@ -1,7 +1,7 @@
 import { choice, integer, integers } from './fields.ts';
 import { setting } from './setting.ts';
 
-/** Stream, relay and messages. */
+/** Settings of the change stream in Redis, the relay that publishes it, and the messages in RabbitMQ. */
 export const messageSettings = {
   streamBytes: setting(
     'STREAM_BYTES',
@@ -89,7 +89,6 @@ export const messageSettings = {
   ),
 };
 
-/** The search index. */
 export const indexSettings = {
   batchPlans: setting('BATCH_PLANS', integer(1, 5_000), 250, 'Maximum plans per bulk request'),
   batchBytes: setting(

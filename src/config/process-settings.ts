@@ -37,7 +37,7 @@ const validateResponses: Field<'throw' | 'log'> = {
   allowed: 'any text',
 };
 
-/** Engines and addresses. */
+/** Settings for connections to Redis, RabbitMQ, and Elasticsearch, and for a process's ports, logs, and traces. */
 export const processSettings = {
   redisUrl: required(
     'REDIS_URL',
@@ -118,7 +118,7 @@ export const processSettings = {
   failpoint: optional('FAILPOINT', failpoint, 'Step at which the process kills or freezes itself, for tests'),
 };
 
-/** The issuer and its tokens. */
+/** Settings for the identity provider and its tokens. */
 export const issuerSettings = {
   authIssuer: required(
     'AUTH_ISSUER',

@@ -1,9 +1,9 @@
-/** How the operator presents the page. The server and `publish` write it into the page: `src/config/site.ts`. */
+/** The operator's branding of the web app. `site.ts` reads it, and the server and `publish` write it into the HTML. */
 export interface SiteConfig {
   readonly name?: string;
   /** A `data:` URL, because the page contacts no other host. */
   readonly logo?: string;
-  /** As `#rrggbb`. The page derives its readable shades: `web/brand-colors.ts`. */
+  /** The brand color, as `#rrggbb`. `web/brand-colors.ts` derives readable shades from it. */
   readonly color?: string;
   readonly phone?: string;
   readonly email?: string;

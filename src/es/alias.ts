@@ -15,8 +15,8 @@ export async function moveAlias(search: Search, from: readonly string[], to: str
 }
 
 /**
- * Points the alias to the live generation again, and removes the next one, which may have had it, in one request.
- * Throws unless `live` exists.
+ * Abandons a rebuild in one request: points the alias to the `live` index again, and deletes the `next` index, to which
+ * the alias may have moved already. Throws unless `live` exists.
  */
 export async function dropNext(search: Search, live: string, next: string): Promise<void> {
   const alias = search.names.plans;
@@ -26,7 +26,7 @@ export async function dropNext(search: Search, live: string, next: string): Prom
   });
 }
 
-/** Removes a generation, if it exists. */
+/** Deletes a generation (one physical search index), if it exists. */
 export async function dropGeneration(search: Search, index: string): Promise<void> {
   await search.indices.delete({ index }, { ignore: [404] });
 }

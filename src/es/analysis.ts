@@ -2,7 +2,7 @@ import type { IndexSettings } from './client.ts';
 import { certainThousandsComma, thousandsComma } from './commas.ts';
 import { maxJoined } from './words.ts';
 
-/** The tests that follow the pattern's first character, which is the comma. */
+/** The lookarounds of `certainThousandsComma`: its source without the leading comma. */
 const afterComma = certainThousandsComma.source.slice(1);
 
 /**
@@ -18,28 +18,29 @@ const afterComma = certainThousandsComma.source.slice(1);
  */
 export const analysis = {
   char_filter: {
-    // The tokenizer splits words at a hyphen, but not at this sign, where `parts` splits and joins them. Java tries a
-    // pattern at every character, so this one begins with a single test that rarely passes: whether it is any dash.
+    // Replaces a hyphen between letters by an underscore. The tokenizer then keeps the word whole, so that the filter
+    // `parts` can index it both split and joined. Java tries a pattern at every character, so this one begins with a
+    // single test that rarely passes: whether the character is any dash.
     hyphens: {
       type: 'pattern_replace',
       pattern: '\\p{Pd}(?<=\\p{L}[-\\u2010\\u2011])(?=\\p{L})',
       replacement: '_',
     },
-    // An accent may be a character of its own.
+    // Removes combining accents, which are characters of their own.
     accents: { type: 'pattern_replace', pattern: '[\\u0300-\\u036f]+', replacement: '' },
-    // Also removes the comma of "2,500", where `parts` would find 500, but not those of a list such as "10,50,100". One pass
-    // over a text is cheaper than two.
+    // Removes combining accents, and also the comma of "2,500", from which `parts` would otherwise make the word 500.
+    // The commas of a list such as "10,50,100" stay. One pass over a text is cheaper than two.
     accents_and_thousands: {
       type: 'pattern_replace',
       pattern: `[,\\u0300-\\u036f](?:(?<!,)|${afterComma})`,
       replacement: '',
     },
-    // A cursor holds the value by which a list is sorted, and has room for only so much.
+    // Cuts a sort value to 200 characters, because it must fit into a list's cursor.
     beginning: { type: 'pattern_replace', pattern: '(?s)^(.{200}).+', replacement: '$1' },
     inner_signs: { type: 'pattern_replace', pattern: `['’]|${thousandsComma.source}`, replacement: '' },
     separators: { type: 'pattern_replace', pattern: '[^\\p{L}\\p{M}\\p{N}]+', replacement: ' ' },
     capitals: { type: 'pattern_replace', pattern: '(\\p{Ll})(?=\\p{Lu})', replacement: '$1 ' },
-    // "Gold 3 $0" must not join into 30.
+    // Puts an underscore between consecutive numbers, so that `runs` does not join "Gold 3 $0" into 30.
     numbers: { type: 'pattern_replace', pattern: '(?<=\\d) (?=\\d)', replacement: '_ ' },
   },
   filter: {

@@ -6,8 +6,8 @@ import { IndexNotFoundError, missingIndex } from './index-not-found.ts';
 import { withoutValues } from './without-values.ts';
 
 /**
- * One step of a bulk: a document with an external version (decimal digits), a delete with one, or a document that is
- * written only if there is none. `source` is JSON.
+ * One action of a bulk request. `index` and `delete` have an external version, in decimal digits. `create` writes a
+ * document only if it does not exist. `source` is JSON.
  */
 export type BulkStep = {
   readonly index: string;
@@ -112,7 +112,7 @@ export async function sendBulk(
   const sentMs = performance.now();
   let items: BulkItems = { done: 0, conflict: 0, rejected: 0, unfinished: targets.length };
   try {
-    // The transport returns the answer of Elasticsearch, which has only these fields.
+    // The cast is safe, because `filter_path` limits the answer to the fields of `BulkAnswer`.
     const answer = (await search.transport.request({
       method: 'POST',
       path: '/_bulk',
@@ -164,7 +164,7 @@ function toResult(
     return { result: 'done', isVisible: item.forced_refresh === true };
   }
   // A 409 is a version conflict, or a create of a document that exists. Only an `index` step needs the version, because
-  // its plan may have to be rewritten above it. A delete or a create needs no further work.
+  // its plan may have to be rewritten with a higher version. A delete or a create needs no further work.
   if (item.status === 409) {
     return { result: 'conflict', version: action === 'index' ? versionIn(item.error?.reason) : 0 };
   }

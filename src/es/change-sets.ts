@@ -27,7 +27,10 @@ interface Summary {
   readonly times: { readonly min: number; readonly max: number };
 }
 
-/** Without the hint, Elasticsearch would first number the values of all organizations. */
+/**
+ * A `terms` aggregation. Without the hint, Elasticsearch would first build global ordinals for the values of all
+ * organizations.
+ */
 const countBy = (field: string, size: number) => ({ terms: { field, size, execution_hint: 'map' as const } });
 
 const summary = {
@@ -77,7 +80,7 @@ export async function findChangeSets(
       _source: false,
     },
   );
-  // The results of the aggregations above.
+  // The cast states the result shape of the aggregations requested above.
   const { sets } = aggregations as { readonly sets: Terms<{ readonly orgs: Terms<Summary> }> };
   const found = sets.buckets
     .toSorted((a, b) => ids.indexOf(a.key) - ids.indexOf(b.key))

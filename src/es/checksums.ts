@@ -1,9 +1,9 @@
 import type { Query, Search } from './client.ts';
 
-/** The key of documents without a bucket. Planbase writes no such documents. */
+/** The aggregation key for documents that lack the field `bucket`. Planbase writes no such documents. */
 const noBucket = -1;
 
-/** Higher than the number of buckets. */
+/** The size of the `terms` aggregation. It exceeds the number of distinct `bucket` values, so none is left out. */
 const maxBuckets = 10_000;
 
 /** The number of documents that searches see, and the sum of their checksums. */
@@ -18,7 +18,10 @@ interface Bucket {
   readonly checksums: { readonly value: number };
 }
 
-/** Sums up all documents of an index, by bucket. Throws if a shard does not answer. */
+/**
+ * Counts an index's documents and adds up their checksums, for each value of `bucket`: the group of plans that a
+ * document's plan belongs to. Throws if a shard does not answer.
+ */
 export async function sumBuckets(search: Search, index: string): Promise<ReadonlyMap<number, SeenSum>> {
   const { timed_out: isIncomplete, aggregations } = await search.search({
     index,

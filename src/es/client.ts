@@ -71,19 +71,22 @@ export interface SearchBudget {
   take(owner: string, bytes: number, signal: AbortSignal): Promise<() => void>;
 }
 
-/** A client for the cluster, with the names of one store. */
+/** An Elasticsearch client that also knows the index names of one Planbase store. */
 export class Search extends Client {
   readonly names: Names;
   readonly fields: IndexedFields;
   /** Whether a search must pass the checks in `guards/`. The API sets it in tests. */
   checksKinds = false;
-  /** Returns the hosts and ports of the nodes that have the live generation. The API asks `ShardHolders`. */
+  /**
+   * Returns the hosts and ports of the nodes that hold a shard of the live index. The API gets them from
+   * `ShardHolders`.
+   */
   listShardHosts?: () => readonly string[];
   /** Counts one use of a fallback. The API sets it to report a metric. */
   countFallback: (fallback: Fallback) => void = () => {};
-  /** Only the API has one. */
+  /** The memory budget for costly searches. It is set only in API processes. */
   budget: SearchBudget | undefined;
-  /** Those of the live generation; `sendSearch` updates it. */
+  /** The number of shards of the live index. `sendSearch` updates it. */
   shards = 1;
   readonly counts = new CountCache();
 
@@ -93,7 +96,7 @@ export class Search extends Client {
     this.fields = new IndexedFields(this, names.plans);
   }
 
-  // Programs for 1.2.0 know two parts of `fields` by these names.
+  // `changedFields` and `hasWords` forward to `fields`, for programs that were written against 1.2.0.
   get changedFields(): readonly string[] {
     return this.fields.changed;
   }
@@ -141,7 +144,7 @@ export function openSearch(
     Connection: FetchConnection,
     requestTimeout: requestTimeoutMs,
     maxRetries: urls.length,
-    // By default, an error copies everything about its request: seconds for a large bulk.
+    // By default, the client copies a request's details into its error, which takes seconds for a large bulk request.
     redaction: { type: 'remove' },
   });
 }

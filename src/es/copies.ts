@@ -1,14 +1,17 @@
 import type { Search } from './client.ts';
 
-/** So one node may be lost. Operators can change it for an index, and the next one gets as many. */
+/**
+ * The default number of replicas, which lets an index survive the loss of one node. If an operator changes the number
+ * for an index, the index that replaces it gets as many.
+ */
 export const defaultCopies = 1;
 
-/** Elasticsearch answers a wait that was in vain with this status before version 8. */
+/** Before version 8, Elasticsearch answers 408 if a health request times out while waiting. That is no error here. */
 const ignore = [408];
 
 /**
- * As `auto_expand_replicas`, this value removes the replicas and shows that they were removed, in one request. So they
- * come back even if that request arrives late, after the label `isFilling` is gone.
+ * The value of `auto_expand_replicas` that removes an index's replicas. The setting also records that Planbase removed
+ * them, so they are restored even if the request arrives late, after `_meta.isFilling` has been cleared.
  */
 export const noReplicas = '0-0';
 
@@ -32,8 +35,9 @@ export async function isLost(search: Search, index: string): Promise<boolean> {
 }
 
 /**
- * Makes an index count as being filled again, without replicas until `addCopies`. Returns false, and changes nothing,
- * if it has none, if some are missing because a node is down, or if Elasticsearch adjusts their number.
+ * Removes an index's replicas to speed up writes, and marks it as `isFilling` until `addCopies` is called. Returns
+ * false, and changes nothing, if it has no replicas, if some are missing because a node is down, or if Elasticsearch
+ * adjusts their number.
  */
 export async function dropCopies(search: Search, index: string): Promise<boolean> {
   const { [index]: found } = await search.indices.get({ index });
@@ -48,15 +52,15 @@ export async function dropCopies(search: Search, index: string): Promise<boolean
 }
 
 /**
- * Ends the filling of an index: it gets so many copies. Returns false while Elasticsearch still makes those for which it
- * has nodes.
+ * Gives a filled index `copies` replicas, and clears its mark `isFilling`. Returns false, and keeps the mark, while
+ * Elasticsearch is still creating replicas. Replicas for which it has no node are not waited for.
  */
 export async function addCopies(search: Search, index: string, copies: number): Promise<boolean> {
-  // Elasticsearch copies the files of the last flush, and indexes all later documents again.
+  // Flush first, because a new replica copies the files of the last flush, and must index all later documents again.
   await search.indices.flush({ index });
   const settings = { index: { auto_expand_replicas: null, number_of_replicas: copies } };
   await search.indices.putSettings({ index, settings });
-  // Before pending events, a copy whose turn has not come yet would count as impossible.
+  // Wait for pending cluster tasks, or a replica that is about to be allocated would look like one that has no node.
   const request = { index, wait_for_events: 'languid' } as const;
   const { timed_out: isBusy, initializing_shards: making } = await search.cluster.health(request, { ignore });
   if (isBusy || making > 0) return false;

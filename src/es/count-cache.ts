@@ -1,12 +1,15 @@
 import { LRUCache } from 'lru-cache';
 
 const maxOwners = 500;
-/** Room for the counts of about 100 conditions. */
+/** The maximum total length of one owner's cache keys, which is enough for about 100 conditions. */
 const maxKeyCharacters = 40_000;
-/** The repair of a damaged index can change a count without any write. */
+/** Counts expire, because the repair of a damaged index can change them without any write to a plan. */
 const maxAgeMs = 10_000;
 
-/** Keeps the results of `countOrRecall`. Each owner has its own room, so that its searches displace only its own counts. */
+/**
+ * Caches the document counts of `countOrRecall`. Each owner (an organization or user) has a separate cache, so that its
+ * searches evict only its own counts.
+ */
 export class CountCache {
   readonly #byOwner = new LRUCache<string, LRUCache<string, number>>({
     max: maxOwners,

@@ -8,7 +8,7 @@ export const maxNames = 500;
 
 export interface WantedNames {
   readonly org: string | undefined;
-  /** That of the objects that have the map. */
+  /** The kind of object that has the map, such as `plan` or `benefit`. */
   readonly relation: string;
   readonly map: string;
   /** Matches the entries of the map that should be listed. */
@@ -16,7 +16,7 @@ export interface WantedNames {
 }
 
 export interface UsedNames {
-  /** The most used name comes first. A type is one as which all of the name's values work. */
+  /** The most used name comes first. `type` is the type that all of a name's values share, or `text` if they differ. */
   readonly names: readonly { readonly name: string; readonly type: ValueType }[];
   readonly isComplete: boolean;
 }
@@ -28,9 +28,9 @@ interface Bucket {
 
 type Bounds = Omit<PageBounds, 'limit'>;
 
-/** Every plan must have the `entryForms`. Throws like `readHits`. */
+/** Requires that every plan has the field group `entryForms` (see `indexed-fields.ts`). Throws like `readHits`. */
 export async function listUsedNames(search: Search, wanted: WantedNames, bounds: Bounds): Promise<UsedNames> {
-  // No plan lacks them in an empty index of an earlier version either, but there the aggregation would fail.
+  // An empty index of an earlier version meets that requirement, too, but its mapping would make the aggregation fail.
   if (!search.fields.has('entryForms')) {
     const [owners] = await countEach(search, toOwners(wanted), [{ match_all: {} }], bounds);
     if (owners === 0) return { names: [], isComplete: true };
@@ -62,13 +62,13 @@ async function countNames(search: Search, wanted: WantedNames, bounds: Bounds): 
   const names: Aggregation = {
     terms: {
       field: toEntryField('name'),
-      // The map itself has a bucket, and one more shows that names are left out.
+      // Two extra buckets: one for the map's own name, such as `custom`, and one to detect that there are more names.
       size: maxNames + 2,
-      // Otherwise Elasticsearch would number the names of all organizations after each refresh.
+      // Otherwise Elasticsearch would build global ordinals for the names of all organizations after each refresh.
       execution_hint: 'map',
       collect_mode: 'breadth_first',
     },
-    // A second type already makes it a text.
+    // Two buckets are enough, because a name with more than one type is reported as `text`.
     aggs: { types: { terms: { field: toEntryField('types'), size: 2, shard_size: 2 } } },
   };
   const all = {
@@ -77,7 +77,7 @@ async function countNames(search: Search, wanted: WantedNames, bounds: Bounds): 
   };
   const request = { index: search.names.plans, query: toOwners(wanted), aggs: { all }, _source: false };
   const { aggregations } = await readHits(search, { ...bounds, limit: 0 }, request);
-  // The shape of `all`.
+  // The cast states the result shape of the aggregation `all`.
   const found = aggregations?.['all'] as { wanted: { names: { buckets: Bucket[] } } } | undefined;
   return found?.wanted.names.buckets.filter(({ key }) => key !== wanted.map) ?? [];
 }

@@ -22,10 +22,13 @@ export interface PlanAtRevision {
   readonly checksum: number;
 }
 
-/** A document of a plan, routed by the plan's id and at the plan's revision as its version. */
+/** One document of a plan. It is indexed with the plan's ID as its routing, and the plan's revision as its version. */
 export interface PlanDocument {
   readonly id: string;
-  /** A plan's source also has lists of nested documents. This type is released, and so cannot gain them. */
+  /**
+   * The source of the plan's own document also has lists of nested documents. This type omits them, because widening a
+   * released type would break programs that use it.
+   */
   readonly source: Readonly<
     Record<
       string,
@@ -51,7 +54,7 @@ export function planDocuments({ plan, revision, body, bucket, checksum }: PlanAt
     ...(attributes.length > 0 && { attributes }),
     ...(places.length > 0 && { premiums: { places } }),
   };
-  // Every plan must have a copay, even if its real one is unknown. Searches must not match such a placeholder.
+  // The contract requires a copay, so a plan whose copay is unknown stores a placeholder. Searches must not match it.
   const { copay: _, ...knownShares } = parsed.planCostShares;
   const known = hasUnknownCopay(parsed) ? { ...parsed, planCostShares: knownShares } : parsed;
   const nodes = listNodes(tree, known);

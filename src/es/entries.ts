@@ -17,7 +17,7 @@ const earlierProperties = {
   date: { type: 'date', format: 'yyyy-MM-dd' },
   magnitude: { type: 'double', index: false },
   keyword: { type: 'keyword', index: false },
-  /** The `Scale`s on which some value has no place. */
+  /** Each `Scale` that some value cannot be converted to, such as `number` if a value is "abc". */
   lacks: onlyForQueries,
 } as const;
 
@@ -39,12 +39,12 @@ export const entryProperties = {
   extreme: { type: 'double', index: false },
   /** Every value with its type, for sorts and buckets: see `toKey`. */
   key: { type: 'keyword', index: false },
-  /** Only in a plan's directory: the names of all its entries. */
+  /** The names of all of a plan's entries. Only the extra entry from `toDirectory` has this field. */
   listed: onlyForQueries,
 } as const;
 
 export type EntryField = keyof typeof entryProperties;
-/** The forms that only some values have. */
+/** The ordered forms that only some values can be converted to. `magnitude` covers both numbers and dates. */
 export type Scale = 'number' | 'date' | 'magnitude';
 /** The type as which a value works in searches, by its name in Elasticsearch. */
 export type ValueType = 'double' | 'date' | 'boolean' | 'text';
@@ -53,10 +53,13 @@ export const toEntryField = (field: EntryField): string => `${entriesPath}.${fie
 
 export const hasName = (name: string): Query => ({ term: { [toEntryField('name')]: name } });
 
-/** No map has this name. */
+/** The name of the entry from `toDirectory`. It cannot clash with the name of a map. */
 const directoryName = '*';
 
-/** A plan has one more entry, without a value, which stands in for the names that it lacks in a bucket for those. */
+/**
+ * Returns a plan's directory: an extra entry that has no value, and lists the names of the plan's other entries. An
+ * aggregation over entries counts it in the bucket for missing values if the plan lacks the name in question.
+ */
 export const toDirectory = (entries: readonly Entry[]) => ({
   name: directoryName,
   listed: entries.map(({ name: [, path] }) => path),
@@ -73,11 +76,17 @@ function toValueType(value: FieldValue): ValueType {
   return readInstant(value) === undefined ? 'text' : 'date';
 }
 
-/** The analyzer would split a decimal or a date into parts, by which it would match others. */
+/**
+ * Whether a value is indexed for full-text search. Decimals and dates are not, because the analyzer would split them,
+ * and "4.5" would then match "5.4".
+ */
 export const hasWords = (value: FieldValue): boolean =>
   typeof value === 'string' && !isDate(value) && (isDigits(value) || readNumber(value) === undefined);
 
-/** The texts of this map have a field of their own, which the clauses of earlier releases keep using. */
+/**
+ * This map's entries have no `text` or `words`. Its texts are in the plan's field `attributes`, which the clauses from
+ * earlier releases keep using.
+ */
 export const attributesMap = 'attributes';
 
 export interface Entry {

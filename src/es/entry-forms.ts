@@ -1,14 +1,17 @@
-/** The fields of entries that a search reads. Until an index of 1.5.0 has been rebuilt, it has only the earlier ones. */
+/**
+ * Says which fields of entries (see `entries.ts`) a search reads. An index of 1.5.0 has only the `earlierForms` until
+ * it has been rebuilt.
+ */
 import type { FieldValue } from '../plan/document/tree.ts';
 import type { Query } from './client.ts';
 import { type EntryField, type Scale, toEntryField, type ValueType } from './entries.ts';
 import { toEarlierKey, toKey } from './entry-keys.ts';
 
 export interface EntryForms {
-  /** The field for each scale, and the one for sorts and buckets. */
+  /** The fields that hold the values as numbers, dates, and magnitudes, and as keys for sorts and buckets. */
   readonly fields: Readonly<Record<Scale | 'key', EntryField>>;
   readonly toKey: (value: FieldValue) => string;
-  /** Matches the entries in which some value has no place on a scale. */
+  /** Matches the entries with a value that cannot be converted to this scale, such as "abc" for `number`. */
   readonly lacks: (scale: Scale) => Query;
 }
 

@@ -1,14 +1,14 @@
 /**
- * Elasticsearch sorts and compares only values of one type. So an entry has each value as a key, which is a text, and as
- * a magnitude, which is a number. Both can be turned back into the value.
+ * Elasticsearch sorts and compares only values of one type. So an entry has each value as a key, which is a text, and
+ * as a magnitude, which is a number. Both can be turned back into the value.
  *
- * Each also has an earlier form, which 1.5.0 reads, and which knows neither timestamps nor padded codes.
+ * Each also has an earlier form, which 1.5.0 reads, and which knows neither timestamps nor codes with leading zeros.
  */
 import type { FieldValue } from '../plan/document/tree.ts';
 import { toSortable } from './joins/tokens.ts';
 import { isDate, readInstant, readNumber, readPaddedNumber, readTimestamp } from './text-values.ts';
 
-/** Ends with the value, after a sign for its type. */
+/** Returns a sort rank, a space, a type marker, and the value: `2 "gold` for a text, and `3 !true` for a boolean. */
 function toRankedKey(value: FieldValue, number: number | undefined): string {
   const isText = typeof value === 'string';
   const rank = number === undefined ? (isText ? '2' : '3') : `1${toSortable(number)}`;
@@ -18,14 +18,14 @@ function toRankedKey(value: FieldValue, number: number | undefined): string {
 export const toEarlierKey = (value: FieldValue): string => toRankedKey(value, readNumber(value));
 
 const textRank = '2:';
-/** No character comes before this one, so a text still comes before those that begin with it. */
+/** Ends the text in a key. It is the lowest character, so "gold" still sorts before "golden". */
 const endOfText = '\0';
-/** A later year is written with a sign, which would come before all digits. */
+/** The latest time whose ISO text sorts correctly. A later year begins with `+`, which sorts before all digits. */
 const lastSortableMs = Date.parse('9999-12-31T23:59:59.999Z');
 
 /**
- * Keys sort numbers and padded codes first, then texts, then false and true. A timestamp sorts as its text in UTC, and so
- * among the dates. Its stored spelling follows that.
+ * Returns a value's sort key. Numbers and codes such as `02134` come first, then texts, then false and true. A
+ * timestamp sorts by its text in UTC, and so among the dates. Its key ends with its original spelling.
  */
 export function toKey(value: FieldValue): string {
   const number = readPaddedNumber(value);
@@ -35,7 +35,7 @@ export function toKey(value: FieldValue): string {
   return textRank + new Date(Math.min(ms, lastSortableMs)).toISOString() + endOfText + value;
 }
 
-/** A regular expression for what precedes the value in a key of either form. */
+/** A regular expression for what precedes the value in a key from `toKey` or `toEarlierKey`. */
 export const keyStart = `(${textRank}|(1[^ ]*|2|3) .)`;
 
 /** Returns the keys of a value both as a text, and as the number or boolean that it spells. */
@@ -45,7 +45,7 @@ export function listSpelledKeys(value: FieldValue, toKeyOfIndex: typeof toKey): 
   return [...new Set([text, typed])].map(toKeyOfIndex);
 }
 
-/** Reads a key of either form. */
+/** Returns the value in a key from `toKey` or `toEarlierKey`. */
 export function fromKey(key: string): FieldValue {
   if (key.startsWith(textRank))
     return key.endsWith(endOfText) ? key.slice(textRank.length, -1) : key.slice(key.indexOf(endOfText) + 1);
@@ -53,13 +53,16 @@ export function fromKey(key: string): FieldValue {
   return typed.startsWith('"') ? typed.slice(1) : JSON.parse(typed.slice(1));
 }
 
-/** Numbers end at 2⁵³, far below this. Doubles of this size are multiples of 8, as are the milliseconds of whole days. */
+/**
+ * The offset that puts dates above all numbers, which end at 2⁵³. Doubles of this size are multiples of 8, as are the
+ * milliseconds of whole days, so no date is rounded.
+ */
 const earlierMagnitudeOf1970 = 2 ** 55;
 
 export const toEarlierMagnitude = (value: FieldValue): number | undefined =>
   isDate(value) ? earlierMagnitudeOf1970 + Date.parse(String(value)) : readNumber(value);
 
-/** Doubles of this size are multiples of 128, so each millisecond gets one of its own. */
+/** The offset of dates and timestamps. Doubles of this size are 128 apart, so each millisecond counts as 128. */
 const magnitudeOf1970 = 2 ** 59;
 const magnitudePerMs = 128;
 
@@ -69,7 +72,10 @@ export function toMagnitude(value: FieldValue): number | undefined {
   return ms === undefined ? readNumber(value) : magnitudeOf1970 + ms * magnitudePerMs;
 }
 
-/** Returns the milliseconds since 1970 of a magnitude of either form; undefined if it is a number. */
+/**
+ * Returns the milliseconds since 1970 in a result of `toMagnitude` or `toEarlierMagnitude`; undefined if it stands for
+ * a plain number.
+ */
 export function readDateMs(magnitude: number): number | undefined {
   if (magnitude > magnitudeOf1970 / 2) return (magnitude - magnitudeOf1970) / magnitudePerMs;
   return magnitude > earlierMagnitudeOf1970 / 2 ? magnitude - earlierMagnitudeOf1970 : undefined;

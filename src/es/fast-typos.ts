@@ -1,7 +1,8 @@
 /**
- * Typos are compiled with the rewrite `constant_score`, which builds its automata again for each segment of the index.
- * `constant_score_boolean` builds them once, and has the same hits and scores. But it makes a clause of each similar word
- * in the dictionary, which all organizations share. So it may need much more memory, or exceed the limit on clauses.
+ * Fuzzy clauses, which match typos, are compiled with the rewrite `constant_score`, which builds its automata again for
+ * each segment of the index. `constant_score_boolean` builds them once, and has the same hits and scores. But it makes
+ * a clause of each similar word in the dictionary, which all organizations share. So it may need much more memory, or
+ * exceed the limit on clauses.
  */
 import type { estypes } from '@elastic/elasticsearch';
 import type { Query } from './client.ts';
@@ -15,7 +16,7 @@ import { mapLeaves, mapValues } from './map-leaves.ts';
  * Returns the faster form of a search with typos, if even its worst case needs no more of the budget than the search
  * reserves anyway.
  *
- * @param maxBytes the whole budget
+ * @param maxBytes the whole memory budget for searches
  */
 export function toFastTypos(
   request: estypes.SearchRequest,

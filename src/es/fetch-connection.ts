@@ -10,8 +10,8 @@ import {
 import { toReason } from '../lib/error-reason.ts';
 
 /**
- * A connection to a node by Bun's own HTTP client. Of those that Elasticsearch's client has, one fails on its first call
- * on Bun, and the other uses `node:http`, which takes several times as much CPU there.
+ * A connection to a node that uses Bun's `fetch`. The Elasticsearch client has two connection classes of its own, but
+ * on Bun, one fails on its first call, and the other uses `node:http`, which takes several times as much CPU.
  */
 export class FetchConnection extends BaseConnection {
   override request(
@@ -43,13 +43,14 @@ export class FetchConnection extends BaseConnection {
     try {
       const response = await fetch(`${origin}${pathname.replace(/\/$/, '')}${path}${query}`, {
         method,
-        // Node's type allows several values, which the client never sends. Compression would take more CPU than it saves.
+        // Node's type allows several values for a header, which the client never sends. `own` turns off compression,
+        // which would take more CPU than it saves.
         headers: { ...(headers as Record<string, string>), ...own, ...(this.headers as typeof own) },
         // The client sends no streams.
         ...(body != null && { body: body as string | Buffer<ArrayBuffer> }),
         signal: ending.signal,
         redirect: 'manual',
-        // The variables of the environment for proxies do not apply.
+        // Ignore environment variables such as `HTTP_PROXY`.
         proxy: false,
       });
       return {

@@ -14,7 +14,7 @@ import { placesMapping } from './places.ts';
 import { planHitMapping } from './plan-hits.ts';
 import { wordsMapping } from './words.ts';
 
-// Earlier releases export it from this module.
+// Re-exported because earlier releases export `analysis` from this module.
 export { analysis };
 
 /** Sorts names as people expect: without regard to case and accents. */
@@ -25,7 +25,7 @@ const withoutNorms = <Field extends object>(field: Field) => ({ ...field, norms:
 
 const { planType, planName, issuer, name, notes, exclusions } = mapping.properties;
 
-/** All fields of a generation of this version. */
+/** All fields in the mapping of a generation (one physical search index) that this version creates. */
 export const properties = {
   ...mapping.properties,
   planType: { ...planType, fields: sortable },
@@ -38,13 +38,15 @@ export const properties = {
   ...wordsMapping,
   ...tokensMapping,
   ...copiesMapping,
-  /** See `indexed-fields.ts`. */
+  /** These flags mark the plans that have the fields added in 1.5.0 and 1.6.0. See `indexed-fields.ts`. */
   hasNestedValues: { type: 'boolean', doc_values: false },
   hasEntryForms: { type: 'boolean', doc_values: false },
   ...ownAmountsMapping,
   ...planHitMapping,
   ...partsMapping,
-  /** `NAME:VALUE` of each attribute of a plan: the names are free, and the mapping is strict. */
+  /**
+   * Each attribute of a plan as `NAME:VALUE`. Clients choose the names, so they cannot be fields of a strict mapping.
+   */
   attributes: { type: 'keyword' },
   premiums: placesMapping,
   planId: { type: 'keyword' },
@@ -71,20 +73,20 @@ const mappingsFor = (store: string) =>
     dynamic: 'strict',
     _routing: { required: true },
     _meta: { hash: mappingHash, store, format: sharedFormat, isFilling: true },
-    // By default, each refresh numbers the parents of the whole index again, which takes longer than to write some
-    // plans. Now the next search with a join does, if there is one.
+    // By default, each refresh rebuilds the join field's global ordinals for the whole index, which takes longer than
+    // writing a few plans. This setting leaves that work to the next search with a join.
     properties: { ...properties, [joinField]: { ...properties[joinField], eager_global_ordinals: false } },
   }) as const;
 
 const settings = {
-  // Each copy would double the work of filling the index, and Redis has all data. See `copies.ts`.
+  // A replica would double the work of filling the index, and Redis has all data. `copies.ts` adds replicas later.
   number_of_replicas: 0,
   // Each refresh makes a small segment. By default, Elasticsearch merges those together with segments of up to 2 MB, so
   // that a few writes a second cost it more than twice as much CPU.
   'merge.policy.floor_segment': '100kb',
-  // Consumers refresh before they mark, so periodic refreshes would be wasted work.
+  // Consumers refresh the index before they mark a change as indexed, so periodic refreshes would be wasted work.
   refresh_interval: '-1',
-  // A delayed bulk must still conflict with a newer delete.
+  // How long the index remembers deletes. A delayed bulk request must still conflict with a newer delete.
   gc_deletes: '10m',
   similarity,
   analysis,

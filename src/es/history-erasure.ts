@@ -6,7 +6,7 @@ import { readHits } from './pages.ts';
 import { mapSearchErrors } from './search-errors.ts';
 
 export interface Candidate extends Pick<HistoryDocument, 'plan' | 'revision' | 'operation'> {
-  /** Whether no later revision of its plan matches. */
+  /** Whether this is the newest matching revision of its plan. */
   readonly isLast: boolean;
 }
 
@@ -21,7 +21,7 @@ export async function* readCandidates(
 ): AsyncGenerator<readonly Candidate[]> {
   await refreshHistory(search);
   for (let after: Candidate | undefined; ; ) {
-    // One more than a page shows whether the page's last plan continues.
+    // Read one extra revision, to see whether the page's last plan continues on the next page.
     const { items } = await readHits<HistoryDocument>(
       search,
       { limit: pageRevisions + 1, timeoutMs, signal },
@@ -43,7 +43,7 @@ export async function* readCandidates(
   }
 }
 
-/** Throws `Failure('unavailable')` unless all of them are gone. */
+/** Deletes revisions from the history. Throws `Failure('unavailable')` unless all of them are gone. */
 export async function deleteRevisions(search: Search, revisions: readonly Candidate[]): Promise<void> {
   if (revisions.length === 0) return;
   const operations = revisions.map(({ plan, revision }) => ({

@@ -12,7 +12,7 @@ import { refresh } from './refresh.ts';
 import { mapSearchErrors, orUnavailable } from './search-errors.ts';
 
 const factProperties = {
-  // Links are followed by ID, so no write needs to pay for indexing them.
+  // `base` points to another revision, which is then read by its ID. So no write needs to pay for indexing this field.
   base: { type: 'long', index: false, doc_values: false },
   copyOf: { type: 'long' },
   marks: { type: 'keyword' },
@@ -41,14 +41,14 @@ const properties = {
 } as const;
 
 const settings = {
-  // Each bulk costs one write to the disk for each shard. An index that outgrows one can be split.
+  // A bulk request costs one disk write for each shard. An index that outgrows a single shard can be split.
   number_of_shards: 1,
   // A copy on each of three nodes: the history cannot be rebuilt from anything else.
   number_of_replicas: 2,
   // A search that names no index must read only the plans.
   hidden: true,
-  // For those who read the index in Elasticsearch: Planbase itself calls `refreshHistory`. Without an interval, a search
-  // that follows a quiet second would wait for the next refresh, for up to a second.
+  // Periodic refreshes serve people who query Elasticsearch directly. Planbase itself calls `refreshHistory`. Without
+  // an interval, a search that follows a quiet second would wait for the next refresh, for up to a second.
   refresh_interval: '10s',
 } as const;
 
@@ -126,8 +126,8 @@ const labelFor = (store: string) => ({ store, format: sharedFormat });
 export type HistorySummary = Omit<HistoryDocument, 'body'>;
 
 /**
- * Makes everything that is marked as stored visible to searches. Consumers do not, because the history is rarely read.
- * Throws `Failure('unavailable')`.
+ * Makes all stored revisions visible to searches. The consumers that write them do not refresh this index, because it
+ * is rarely read. Throws `Failure('unavailable')`.
  */
 export function refreshHistory(search: Search): Promise<void> {
   return orUnavailable(refresh(search, search.names.history));
@@ -137,8 +137,9 @@ export function refreshHistory(search: Search): Promise<void> {
 const maxRefreshMs = 1_000;
 
 /**
- * Prepares the history for queries. While a node does not answer, they may miss the newest revisions, unless they must be
- * `current`. Throws `Failure('unavailable')`.
+ * Refreshes the history before a query. Unless `current` is true, it waits at most `maxRefreshMs` and ignores errors,
+ * so the query may miss the newest revisions while a node does not answer. Otherwise, it may throw
+ * `Failure('unavailable')`.
  */
 export async function refreshForQueries(search: Search, current: boolean): Promise<void> {
   const refreshed = refreshHistory(search);

@@ -27,7 +27,7 @@ async function* readPages(search: Search, request: SearchRequest & { readonly si
   }
 }
 
-/** To return an ID or any part of a source, Elasticsearch would decompress the whole plan. */
+/** Turns off stored fields, because Elasticsearch would decompress the whole plan even to return only its ID. */
 const withoutSource = { stored_fields: '_none_', _source: false } as const;
 
 /** Returns 0 if the history is empty. */

@@ -9,13 +9,18 @@ import { mapSearchErrors } from './search-errors.ts';
  * needs a new marker. `indexed-fields.test.ts` lists the fields of each.
  */
 const markers = {
-  /** 1.3.0: the join tokens. */
+  /** 1.3.0: the join tokens of `joins/tokens.ts`. */
   tokens: { term: { joinTokens: tree.relation } },
-  /** 1.4.0: those of `new-fields.ts`. Every plan has a deductible. */
+  /** 1.4.0: the fields of `new-fields.ts`. The copied deductible serves as their marker, because every plan has one. */
   newFields: { exists: { field: 'planCostShares_deductible' } },
-  /** 1.5.0: the copies of benefits, and a plan's parts. A plan may have neither, so they have a flag. */
+  /**
+   * 1.5.0: the fields of `joins/benefit-copies.ts` and `parts.ts`. A plan may have none of them, so a flag marks them.
+   */
   newestFields: { term: { hasNestedValues: true } },
-  /** 1.6.0: the `currentForms` of entries, and own amounts that queries can read. Searches can do without both. */
+  /**
+   * 1.6.0: the `currentForms` of `entry-forms.ts`, and searchable fields of `own-amounts.ts`. Searches can do without
+   * both.
+   */
   entryForms: { term: { hasEntryForms: true } },
 } as const;
 
@@ -23,7 +28,7 @@ export type FieldGroup = keyof typeof markers;
 
 export type CountBounds = { readonly timeoutMs: number; readonly signal: AbortSignal };
 
-// These are the keys of a constant.
+// The cast is safe, because `markers` is a constant with exactly these keys.
 export const fieldGroups = Object.keys(markers) as FieldGroup[];
 const countEveryMs = 5_000;
 
@@ -36,9 +41,11 @@ export const outdatedPlans = {
 };
 
 /**
- * Knows which fields the live generation has on every plan. The mapping alone does not tell: while an earlier version
- * rebuilds the index, it also writes plans to the live generation, and they stay there if that rebuild is abandoned. So
- * the plans are counted. Within one epoch only one version writes, so a good result holds until the epoch ends.
+ * Knows which fields the live generation (the index that searches read) has on every plan. The mapping alone does not
+ * tell: while an earlier version rebuilds the index, it also writes plans to the live generation, and they stay there
+ * if that rebuild is abandoned. So the plans are counted. The epoch is a number that changes whenever the active
+ * generations do. Within one epoch only one version writes, so fields that every plan has stay complete until the epoch
+ * ends.
  */
 export class IndexedFields {
   /** The fields that the mapping is known to have, and those with another type. `watchLiveFields` updates both. */
@@ -49,7 +56,10 @@ export class IndexedFields {
   readonly #search: Client;
   readonly #index: string;
   #counted: { readonly epoch: string; readonly lacking: readonly FieldGroup[] } | undefined;
-  /** In any epoch, and also during a rebuild. */
+  /**
+   * The groups that the latest count found lacking. Unlike `#counted`, this is also kept during a rebuild, and applies
+   * in any epoch.
+   */
   #lastLacking: readonly FieldGroup[] = [];
   #nextCountAtMs = 0;
 
@@ -58,11 +68,15 @@ export class IndexedFields {
     this.#index = index;
   }
 
-  /** For fields that only make a search faster. Answers from the last count, and starts another if one is due. */
+  /**
+   * Whether every plan has a group of fields that only make a search faster. Answers from the last count, and starts
+   * another if one is due.
+   */
   has(group: FieldGroup): boolean {
     if (this.readEpoch() !== undefined && performance.now() >= this.#nextCountAtMs) {
       this.#nextCountAtMs = performance.now() + countEveryMs;
-      // After an error, the last result still applies. Joins would only add to the load of a struggling cluster.
+      // After an error, the last result still applies. Falling back to joins would only add to the load of a struggling
+      // cluster.
       this.#findLacking({ timeoutMs: countEveryMs, signal: AbortSignal.timeout(countEveryMs) }).catch(
         () => {},
       );
@@ -70,12 +84,16 @@ export class IndexedFields {
     return this.#isKnown(group);
   }
 
-  /** For fields that change a result, which must not depend on when a process last counted. Throws `Failure('unavailable')`. */
+  /**
+   * Like `has`, but counts now unless the group is known to be complete. Use it for fields that change a search's
+   * result, which must not depend on when a process last counted. Throws `Failure('unavailable')`.
+   */
   async hasNow(group: FieldGroup, bounds: CountBounds): Promise<boolean> {
     try {
       return (await this.listLacking([group], bounds)).length === 0;
     } catch (error) {
-      // Until the rebuild ends, the count must not fail a search that an earlier version would answer.
+      // If the group was lacking at the last count, assume that it still is. Until the rebuild ends, a failed count
+      // must not fail a search that an earlier version would answer.
       if (error instanceof Failure && this.#lastLacking.includes(group)) return false;
       throw error;
     }

@@ -3,11 +3,11 @@ import { isForbidden } from './access-errors.ts';
 import type { Search } from './client.ts';
 import { defaultCopies, noReplicas } from './copies.ts';
 
-/** An index with a name of this store, or another one that has the alias. */
+/** An index that is named like this store's indices, or any other index that the alias for plans points to. */
 export interface Index {
   /**
-   * An index that was deleted and created again has another UUID. Undefined if Elasticsearch has created the index for a
-   * write: it lacks the mapping, so searches do not find its documents, and it counts as missing.
+   * An index that was deleted and created again has another UUID. Undefined if Elasticsearch has created the index
+   * automatically on a write: it lacks the mapping, so searches do not find its documents, and it counts as missing.
    */
   readonly uuid: string | undefined;
   /** Milliseconds since 1970, by the clock of the node that created it. */
@@ -15,11 +15,11 @@ export interface Index {
   readonly hasAlias: boolean;
   /** Its number of replicas; while it is being filled, the number that it gets afterward. */
   readonly copies: number;
-  /** Whether it may lack its replicas, to be filled faster: it is new, or there is a backlog. */
+  /** Whether the index may be without replicas to speed up writes, because it is new or there is a backlog. */
   readonly isFilling: boolean;
   /** The id of the store to which it belongs, if it has one. */
   readonly store: string | undefined;
-  /** Undefined if it was created before formats had numbers. */
+  /** The version of the stored data format; undefined if the index was created before formats had numbers. */
   readonly format: number | undefined;
 }
 
@@ -50,7 +50,7 @@ export async function listIndices(search: Search): Promise<Indices> {
     const { store, format, isFilling: isLabeled, copies = defaultCopies } = mappings?._meta ?? {};
     const isFilling = isLabeled === true || settings?.index?.auto_expand_replicas === noReplicas;
     indices.set(name, {
-      // Every index that a process has created is strict, also in earlier versions.
+      // Every version of Planbase creates strict mappings, so any other index counts as automatically created.
       uuid: mappings?.dynamic === 'strict' ? settings?.index?.uuid : undefined,
       createdMs: Number(settings?.index?.creation_date),
       hasAlias,
@@ -90,8 +90,9 @@ export async function ensureIndex(search: Search, request: estypes.IndicesCreate
 }
 
 /**
- * Forbids Elasticsearch to create an index of this store for a write, whatever `action.auto_create_index` says. The
- * role in `role.json` may not, because that privilege covers all templates. Then such indices are replaced later.
+ * Forbids Elasticsearch to create an index of this store for a write, whatever `action.auto_create_index` says. This
+ * needs an index template. The role in `role.json` lacks that privilege, because it would cover all templates. With
+ * that role, this does nothing, and automatically created indices are replaced later.
  */
 export async function forbidAutomaticIndices(search: Search): Promise<void> {
   const { scope, plans, history } = search.names;
@@ -101,7 +102,8 @@ export async function forbidAutomaticIndices(search: Search): Promise<void> {
       name: scope,
       index_patterns: [plans, `${plans}-*`, `${history}*`],
       allow_auto_create: false,
-      // Above those of operators. Patterns can overlap those of a longer prefix, which needs another priority.
+      // Outranks operators' templates. The patterns can overlap with those of a store with a longer name prefix, and
+      // overlapping templates must differ in priority.
       priority: 1_000_000 + scope.length,
     });
   } catch (error) {

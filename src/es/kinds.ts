@@ -49,7 +49,7 @@ const leafKinds = [...textKinds, ...valueKinds, ...otherKinds];
 export type ClauseKind = keyof typeof compounds | (typeof leafKinds)[number];
 export type TextKind = (typeof textKinds)[number];
 
-/** What a pass does with the options of each kind of clause. */
+/** A handler for each kind of clause, which gets the clause's options. Used by code that walks a query. */
 export type ClauseTable<Kinds extends ClauseKind, Context, Result> = {
   readonly [Kind in Kinds]: (options: Options<Kind>, context: Context) => Result;
 };
@@ -61,17 +61,17 @@ export function applyTable<Context, Result>(
   context: Context,
 ): Result | undefined {
   const kind = findFirstKey(clause);
-  // The type of each table pairs a kind with its options.
+  // The cast is safe, because each table's type pairs a kind with its options.
   return table[kind]?.(Reflect.get(clause, kind) as never, context);
 }
 
-/** Replaces the clauses directly within one. Returns undefined for a kind that contains none. */
+/** Replaces a clause's direct inner clauses. Returns undefined for a kind that has none. */
 export function mapInner(clause: Query, replace: Replace): Query | undefined {
   const options = applyTable<Replace, object | undefined>(compounds, clause, replace);
   return options && { [findFirstKey(clause)]: options };
 }
 
-/** Returns the clauses directly within one. */
+/** Returns a clause's direct inner clauses. */
 export function listInner(query: Query): Query[] {
   const inner: Query[] = [];
   mapInner(query, (clause) => {
@@ -92,7 +92,7 @@ export const hasInnerHits = ({ query = {}, post_filter = {} }: estypes.SearchReq
 export const countShardBuckets = ({ size = 10, shard_size }: estypes.AggregationsTermsAggregation): number =>
   shard_size ?? Math.floor(1.5 * size + 10);
 
-/** What the passes need to know about a kind of aggregation. */
+/** What cost estimates and rewrites need to know about a kind of aggregation. */
 interface AggregationTraits {
   /** Whether it reads a field, tests clauses, or moves to other documents by a join or within a document. */
   readonly reads: 'field' | 'clauses' | 'join' | 'nested';

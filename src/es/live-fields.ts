@@ -50,7 +50,7 @@ export async function watchLiveFields(
       search.fields.mapped = new Set(Object.keys(properties).filter(hasField));
       known = live;
     } catch (error) {
-      // Without the index, searches fail by themselves.
+      // No warning is needed: if the index cannot be read, searches fail with their own errors.
       logger.debug({ reason: toReason(error) }, 'mapping not read');
     }
   }
@@ -58,7 +58,7 @@ export async function watchLiveFields(
 
 async function readMappings(search: Search): Promise<Fields[]> {
   const answer = await search.indices.getMapping({ index: search.names.plans });
-  // The types of the client name each kind of field.
+  // The client has a separate type for each kind of field. `Field` has just the properties that are compared.
   return Object.values(answer).map(({ mappings }) => (mappings.properties ?? {}) as Fields);
 }
 

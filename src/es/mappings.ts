@@ -7,9 +7,9 @@ import { orIndexNotFound } from './index-not-found.ts';
 /** Maximum number of generations whose mappings are remembered: live, next and earlier ones. */
 const maxRemembered = 8;
 
-/** The documents that a generation accepts. */
+/** Describes which documents and fields a generation (one physical search index) accepts. */
 export interface GenerationMapping {
-  /** Whether this version created it, or one that makes the same documents. */
+  /** Whether the index was created by this version of Planbase, or by one that makes the same documents. */
   readonly own: boolean;
   /** The differences from the mapping of this version, in words; empty if there are none. */
   readonly difference: string;
@@ -54,7 +54,7 @@ export class Mappings {
     return mapping;
   }
 
-  /** Throws `MappingMismatchError` unless the generation fits this version, and `IndexNotFoundError`. */
+  /** Throws `MappingMismatchError` unless the index fits this version, and `IndexNotFoundError` if it is missing. */
   async requireMatch(index: string): Promise<void> {
     const { own, difference } = await this.of(index);
     if (!own) throw new MappingMismatchError(index, difference);

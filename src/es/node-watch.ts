@@ -12,19 +12,19 @@ const healths: readonly Health[] = ['green', 'yellow', 'red'];
 interface NodeState {
   /** The host and port, without credentials. */
   readonly address: string;
-  /** From its latest answer; absent if it has never answered this process. */
+  /** The node's name, from its latest answer; absent if it has never answered this process. */
   readonly name?: string;
   readonly isUp: boolean;
   readonly reason?: string;
 }
 
-/** The nodes in the order of `ELASTICSEARCH_URLS`, and the health of the search index if a node has told it. */
+/** The nodes in the order of `ELASTICSEARCH_URLS`, and the health of the search index if a node has reported it. */
 export interface ClusterState {
   readonly nodes: NodeState[];
   readonly health?: Health;
 }
 
-/** An entry of `ELASTICSEARCH_URLS`, with a client that uses no other. */
+/** An entry of `ELASTICSEARCH_URLS`, with a client that connects only to that node. */
 export interface Node {
   readonly url: string;
   readonly search: Search;
@@ -56,7 +56,7 @@ export class NodeWatch {
       Promise.all(this.#nodes.map((node) => this.#ask(node))),
       Promise.all(this.#nodes.map(({ search }) => readHealth(search))),
     ]);
-    // A node that is cut off from the others says red, although they serve the index.
+    // Take the best reported health, because a node that is cut off says red although the others serve the index.
     const health = healths.find((each) => told.includes(each));
     return { nodes, ...(health !== undefined && { health }) };
   }

@@ -10,8 +10,8 @@ import { sendWithFallbacks } from './send-with-fallbacks.ts';
 type SearchRequest = NonNullable<Parameters<Search['search']>[0]>;
 
 /**
- * Elasticsearch would first ask every shard whether it can have matches, for each search that is sorted by a field. That
- * costs a third of a search, and pays only with many shards.
+ * Turns off the pre-filter phase. In it, Elasticsearch would first ask every shard whether it can have matches, for
+ * each search that is sorted by a field. That costs a third of a search, and pays only with many shards.
  */
 export const withoutFirstRound = { pre_filter_shard_size: 128 } as const;
 
@@ -24,7 +24,7 @@ export interface Page<Item> {
 
 /** One page of hits, with what else the search requested. */
 export interface Hits<Source> extends Page<estypes.SearchHit<Source>> {
-  /** With `track_total_hits`. */
+  /** The number of all matches, if the request has `track_total_hits`. */
   readonly total: number | undefined;
   readonly aggregations: Readonly<Record<string, unknown>> | undefined;
 }
@@ -41,7 +41,7 @@ export interface PageBounds extends Searcher {
  * `timeoutMs`.
  *
  * @typeParam Source the type of `_source` in this index
- * @param needsOnlyPlanHits whether `sendForPlanHits` can send it, whose sources have more fields than were asked for
+ * @param needsOnlyPlanHits whether to use `sendForPlanHits`, whose hits have more fields than were asked for
  */
 export async function readHits<Source>(
   search: Search,
@@ -80,7 +80,7 @@ export async function countEach(
   const aggs = { each: { filters: { filters: [...clauses] } } };
   const request = { index: search.names.plans, query, aggs, _source: false };
   const { aggregations } = await readHits(search, { ...bounds, limit: 0 }, request);
-  // The documented shape for a list of filters.
+  // The cast states the documented result shape of a `filters` aggregation with a list of filters.
   const each = aggregations?.['each'] as { readonly buckets: readonly { doc_count: number }[] } | undefined;
   return clauses.map((_, at) => each?.buckets[at]?.doc_count ?? 0);
 }

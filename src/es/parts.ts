@@ -18,13 +18,16 @@ export interface PartValue {
   readonly steps: readonly string[];
   /** Its field in the document of that object or item. */
   readonly field: string;
-  /** Of an `object`, the index has only that it exists. */
+  /** For an `object`, the index records only that it exists. */
   readonly type: 'keyword' | 'double' | 'boolean' | 'date' | 'object';
   readonly schema: Schema;
   readonly isList: boolean;
 }
 
-/** Searches treat the items of such a list as a relation, which is named like their nested field. */
+/**
+ * A list of objects, such as `otherTiers`. Searches treat its items as a relation that is named like their nested
+ * field.
+ */
 export interface PartList {
   readonly property: string;
   readonly relation: string;
@@ -35,7 +38,7 @@ interface Parts {
   readonly values: PartValue[];
   readonly lists: PartList[];
   readonly maps: string[];
-  /** The paths of what is only stored, from the owner. */
+  /** The paths of the properties that are stored but not indexed, relative to the object that has them. */
   readonly unindexed: string[];
 }
 
@@ -76,7 +79,10 @@ function readParts(owner: TreeNode): Parts {
   return parts;
 }
 
-/** `Custom` has the schema of its values in `patternProperties`. */
+/**
+ * Whether a schema is a map of plain values. A missing type counts as plain, because `Custom` describes its values in
+ * `patternProperties`.
+ */
 function isMapOfValues({ propertyNames, additionalProperties }: Schema): boolean {
   const { type = '' } = typeof additionalProperties === 'object' ? resolve(additionalProperties) : {};
   return propertyNames !== undefined && !['object', 'array'].includes(type);
@@ -105,7 +111,7 @@ const definitions = {
 const toMapping = (values: readonly PartValue[]) =>
   Object.fromEntries(values.map(({ field, type }) => [field, definitions[type]]));
 
-/** While a later version rebuilds the index, it may write items with more fields to this one. */
+/** Unknown fields are ignored, because a later version may write items with more fields here during its rebuild. */
 const toNested = <Properties>(properties: Properties) =>
   ({ type: 'nested', dynamic: false, properties }) as const;
 
@@ -117,7 +123,7 @@ export const partsMapping = {
 
 type Stored = Readonly<Record<string, unknown>>;
 
-/** A text may have half of a surrogate pair, which has no UTF-8. */
+/** Replaces unpaired surrogates in a text, because they cannot be encoded in UTF-8. */
 const repair = (value: unknown) => (typeof value === 'string' ? value.toWellFormed() : value);
 
 function selectValues(values: readonly PartValue[], object: Stored): Record<string, unknown> {

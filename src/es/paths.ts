@@ -5,13 +5,13 @@ import { paths } from './generated/mapping.ts';
 import { tree } from './generated/tree.ts';
 import { nestedRelations, partsByRelation } from './parts.ts';
 
-/** The way from one relation to another: the children to leave, and then those to enter. */
+/** The way through a plan's tree between two kinds of object: `up` to their common ancestor, and then `down`. */
 export interface Route {
   readonly up: readonly TreeChild[];
   readonly down: readonly TreeChild[];
 }
 
-/** For paths, a list in a part, such as `otherTiers`, is one more child. */
+/** Returns an object's lists of nested documents, such as `otherTiers`, which paths treat like children. */
 const listNested = (owner: string): TreeChild[] =>
   (partsByRelation.get(owner)?.lists ?? []).map(({ property, relation }) => ({
     property,

@@ -1,6 +1,7 @@
 /**
- * Where a plan is sold. The index has no rates: `insurance/markets/` calculates with those. Indices of earlier versions have one
- * nested document for each rating area, and ZIP codes after the slash; the queries here work on them, too.
+ * Where a plan is sold. The index has no rates: `insurance/markets/` calculates with those. Indices of earlier versions
+ * have one nested document for each rating area, and ZIP codes after a county's slash (see `placesMapping`); the
+ * queries here work on them, too.
  */
 import type { Plan } from '../plan/types.ts';
 import type { Query } from './client.ts';
@@ -34,5 +35,5 @@ const partOf = (county: string): Query => ({ prefix: { 'premiums.places': `${cou
 export const soldIn = (county: string): Query =>
   nested({ bool: { should: [{ term: { 'premiums.places': county } }, partOf(county)] } });
 
-/** Matches plans that are sold in a state, given by the first two digits of its counties. */
+/** Matches plans that are sold in a state, given by its two-digit FIPS code. */
 export const soldInState = (fips: string): Query => nested({ prefix: { 'premiums.places': fips } });

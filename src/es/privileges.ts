@@ -13,7 +13,7 @@ export function toRole(prefix: string): typeof role {
  * Lists the privileges of the role that the client lacks, such as `read on planbase-history`. Lists none if the cluster
  * has no security. Throws if it rejects the credentials.
  *
- * @param wanted other privileges than the role's
+ * @param wanted the privileges to check; by default, those of the role
  */
 export async function listMissingPrivileges(
   search: Search,

@@ -6,8 +6,8 @@ import { refresh } from './refresh.ts';
 const copyTimeoutMs = 3_600_000;
 
 /**
- * Creates the store's history index, unless it exists. If Elasticsearch has created it for a write, its documents are
- * moved to an index with the mapping, by way of another one because the name stays the same. After a SIGKILL, the next
+ * Creates the store's history index, unless it exists. If Elasticsearch has created it automatically on a write, it
+ * lacks the mapping, and is created again. A temporary index keeps its documents meanwhile. After a SIGKILL, the next
  * call continues.
  */
 export async function recreateHistory(search: Search, store: string, isAutomatic: boolean): Promise<void> {

@@ -9,12 +9,12 @@ export interface Found {
   readonly version: number;
 }
 
-/** More than a plan can have (3 002); the next repair finds the rest. */
+/** The most documents to read in one search. A plan has at most 3,002, and the next repair finds any that are left. */
 const maxFound = 10_000;
 
 /**
- * Makes everything that was written before this call visible to searches. Throws `IndexNotFoundError`, and if a shard
- * fails.
+ * Makes everything that was written before this call visible to searches. Throws if a shard fails, and
+ * `IndexNotFoundError` if the index is missing.
  */
 export async function refresh(search: Search, index: string): Promise<void> {
   const answer = await orIndexNotFound(index, search.indices.refresh({ index }));
@@ -22,8 +22,8 @@ export async function refresh(search: Search, index: string): Promise<void> {
 }
 
 /**
- * Returns, by plan, every document visible to searches whose `planId` or routing is one of these plans. Throws
- * `IndexNotFoundError`, and if a shard does not answer.
+ * Returns, by plan, every document visible to searches whose `planId` or routing is one of these plans. Throws if a
+ * shard does not answer, and `IndexNotFoundError` if the index is missing.
  *
  * Queries all shards: the `routing` parameter of a search is a comma-separated list with trimmed items, so it cannot
  * express every plan id.
@@ -57,7 +57,7 @@ export async function findDocuments(
     );
   }
   for (const { _id, _routing = '', _version, fields } of answer.hits.hits) {
-    // A keyword field, requested above.
+    // The cast is safe, because `planId` is a keyword field.
     const [plan = _routing] = (fields?.['planId'] ?? []) as string[];
     const document = { id: String(_id), routing: _routing, version: Number(_version) };
     for (const each of new Set([plan, _routing])) found.get(each)?.push(document);

@@ -16,7 +16,7 @@ interface Attempt {
   /** The attempt's name in the metric. The first attempt is no fallback. */
   readonly fallback?: Fallback;
   readonly request: estypes.SearchRequest;
-  /** The same request with the faster form of typos, which is then sent in its place. */
+  /** The same request with faster fuzzy clauses (see `fast-typos.ts`). If present, it is sent instead. */
   readonly withFastTypos?: estypes.SearchRequest | undefined;
 }
 
@@ -83,12 +83,12 @@ function requireIsolation({ names }: Search, request: estypes.SearchRequest, { o
   requireKnownOptions(request);
   // Every search that a client can shape has an owner, and none of them reads the history.
   if (owner === undefined || request.index === names.history) return;
-  // A caller with `plans:admin` is charged as a user, and a visitor reads the one organization that is public.
+  // A caller with `plans:admin` has the kind `user`, and needs no filter. A visitor reads the one public organization.
   const kind = readOwnerKind(owner);
   if (kind !== 'user') requireCallersFilter(request, (org) => kind === 'visitor' || org === owner);
 }
 
-/** Tokens are faster for a filter, so the copies get only the joins that those leave. */
+/** Replaces joins by join tokens where possible, because those filter faster, and then by nested copies of benefits. */
 function avoidJoins(
   request: estypes.SearchRequest,
   has: (group: FieldGroup) => boolean,

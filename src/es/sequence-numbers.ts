@@ -12,7 +12,7 @@ export interface Checkpoint {
   readonly sequence: number;
 }
 
-/** The checkpoints of an index, with its UUID, which a new index of the same name does not have. */
+/** The checkpoints of an index, and its UUID, which tells it from a later index of the same name. */
 export interface Written {
   readonly uuid: string;
   readonly checkpoints: readonly Checkpoint[];
@@ -71,7 +71,7 @@ export async function findExternalDocuments(
     allow_partial_search_results: false,
     request_cache: false,
   };
-  // To return a document costs a fifth of what its write did. So sums tell which ones need not be returned.
+  // Fetching a document costs a fifth as much as writing it. So aggregations first rule out Planbase's own writes.
   const summed = await search.search({
     ...inShard,
     query: written,
@@ -87,7 +87,7 @@ export async function findExternalDocuments(
     version: true,
     _source: false,
     docvalue_fields: ['planId', 'revision'],
-    // The results of the aggregations above.
+    // `Sums` is the result shape of the aggregations above.
     query: { bool: { filter: [written], must_not: [toOwn(summed.aggregations as unknown as Sums)] } },
   });
   if (answer.timed_out) throw new Error(`the search in ${index} took too long`);
@@ -101,7 +101,7 @@ export async function findExternalDocuments(
   });
 }
 
-/** The plans that documents name, and the versions of those with each revision. */
+/** The distinct `planId` values of the written documents, and the lowest and highest `_version` for each revision. */
 interface Sums {
   readonly plans: { readonly buckets: readonly { readonly key: string }[] };
   readonly revisions: {
@@ -110,8 +110,8 @@ interface Sums {
 }
 
 /**
- * Matches the documents whose revision is the version of all that have it, and whose routing is one of the plans. It may
- * be another one than their own: routings cannot be aggregated.
+ * Matches the documents that count as written by Planbase: all documents with their revision have it as `_version`, and
+ * their routing is one of the written plans. That need not be their own plan, because routings cannot be aggregated.
  */
 function toOwn({ plans, revisions }: Sums): Query {
   const revision = revisions.buckets.flatMap(({ key, versions: { min, max } }) =>

@@ -20,8 +20,8 @@ export class ShardHolders {
   }
 
   /**
-   * Returns their hosts and ports as of the last check, and starts another if one is due. Returns none unless that found
-   * the whole cluster healthy, so that a struggling one gets its searches on all nodes.
+   * Returns the hosts and ports of the nodes that had a shard at the last check, and starts another check if one is
+   * due. Returns none unless the whole cluster was healthy, so that a struggling one gets its searches on all nodes.
    */
   list(): readonly string[] {
     const hasChoice = this.#search.connectionPool.size > 1;

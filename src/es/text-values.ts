@@ -16,13 +16,13 @@ export function readPaddedNumber(value: FieldValue): number | undefined {
       ? /^-?\d+(?:\.\d+)?$/.test(value) && value.replaceAll(/\D/g, '').length <= maxDigits
       : typeof value === 'number';
   if (!isNumber) return undefined;
-  // JSON writes negative zero as 0, so the audit would never find a document as it expects it.
+  // Turn -0 into 0, as JSON does. Otherwise, the audit would always find the indexed document different from the plan.
   return Number(value) === 0 ? 0 : Number(value);
 }
 
 export const isDigits = (value: FieldValue): boolean => typeof value === 'string' && /^\d+$/.test(value);
 
-/** JavaScript reads February 30 as a day in March. */
+/** Whether a date exists. Parsing alone does not tell, because JavaScript reads February 30 as a day in March. */
 const isInCalendar = (date: string): boolean => new Date(date).toJSON()?.startsWith(date) === true;
 
 export const isDate = (value: FieldValue): boolean =>

@@ -1,4 +1,4 @@
-/** What the index has of a plan for the search box. `lists/plan-names.ts` searches it. */
+/** The fields `words` and `ids`, by which the search box finds a plan. `lists/plan-names.ts` queries them. */
 import { listOtherNames } from '../plan/insurer-names.ts';
 import { states } from '../plan/states.ts';
 import type { Plan } from '../plan/types.ts';
@@ -16,12 +16,15 @@ export const wordsMapping = {
 export const toWordFields = (plan: Plan) => ({ words: listNames(plan), ids: listIds(plan) });
 
 function listNames({ planName = '', issuer = '', planType, metalLevel = '', state = '' }: Plan): string[] {
-  // People say the insurer first, and may join its last word with the plan's first.
+  // Insurer and plan name are one text, because people type them in this order, and may join the words where they meet.
   const names = [`${issuer} ${planName}`.trim(), planType, metalLevel, state, states[state] ?? ''];
   return [...names, ...listOtherNames(issuer, state)].filter((name) => name !== '');
 }
 
-/** An imported plan's ID begins with its organization, which nobody types. Cards print a HIOS ID without its hyphen. */
+/**
+ * Returns the forms in which people type a plan's ID: whole, without the organization that an imported ID begins with,
+ * and as a HIOS ID without its hyphen, as insurance cards print it.
+ */
 function listIds({ objectId, _org, attributes = {} }: Plan): string[] {
   const own = objectId.slice(objectId.startsWith(`${_org}:`) ? _org.length + 1 : objectId.indexOf(':') + 1);
   const hiosId = attributes['hiosPlanId'] ?? own;

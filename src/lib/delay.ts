@@ -20,7 +20,7 @@ export function untilNext(ms: number, signal: AbortSignal): Promise<void> {
 
 /**
  * Returns the interval of a process' routine checks, such as whether the indices exist. They cost Elasticsearch some
- * milliseconds, so they do not follow a sweeper that is very fast.
+ * milliseconds, so they run at most every two seconds, even if `SWEEP_EVERY_MS` is lower.
  */
 export function checkEveryMs({ sweepEveryMs }: { readonly sweepEveryMs: number }): number {
   return Math.max(sweepEveryMs, 2_000);

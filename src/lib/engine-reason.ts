@@ -1,6 +1,6 @@
 /**
- * A socket's error does not say which engine was at the other end. The relay knows, and begins the reason of each pause
- * with that engine's name. The web app's Pipeline reads it from there.
+ * A socket error does not say whether Redis or RabbitMQ was at the other end. So when the relay between them pauses, it
+ * begins the reason with that engine's name. The web app's Pipeline view reads the name from there.
  */
 import { toReason } from './error-reason.ts';
 

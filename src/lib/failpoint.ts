@@ -20,7 +20,7 @@ let active: Failpoint | undefined;
 export function parseFailpoint(text: string): Failpoint | undefined {
   const [, how, when, failpoint] = form.exec(text) ?? [];
   if (failpoint === undefined) return undefined;
-  // The expression accepts nothing else.
+  // The casts are safe, because the regular expression accepts no other values.
   return { how: how as Failpoint['how'], when: when as Failpoint['when'], failpoint };
 }
 

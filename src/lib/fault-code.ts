@@ -1,6 +1,7 @@
 /**
- * Code that reacts to a certain fault asks for its internal code, so that messages can be reworded freely. The code is in
- * a property that is not enumerable. So it never reaches a response, but a copy of the fault does not have it, either.
+ * Code that reacts to a certain fault (a validation error) asks for its internal code, so that messages can be reworded
+ * freely. The code is in a property that is not enumerable. So it never reaches a response, but a copy of the fault
+ * does not have it, either.
  */
 
 /** The generated validators use the keyword of JSON Schema that has failed. These are the ones that Planbase reads. */
@@ -10,8 +11,10 @@ type SchemaCode =
   | { readonly code: 'anyOf' | 'oneOf' | 'enum' | 'type' };
 
 /**
- * The first three mean that a clause exceeds a limit, alone or together with others: that on wildcard and fuzzy clauses,
- * that on phrases in long texts, or one that a shorter text might keep.
+ * The codes that Planbase assigns itself. Three mean that a search clause exceeds a limit, alone or with others:
+ * - `costly-pattern`: the limit on wildcard and fuzzy clauses
+ * - `long-phrase`: the limit on phrases in long texts
+ * - `long-text`: a limit that a shorter text might stay within
  */
 export type OwnCode = 'costly-pattern' | 'long-phrase' | 'long-text' | 'unknown-parameter';
 

@@ -5,13 +5,16 @@ export interface Grant {
   readonly token: string;
   readonly renewAtMs?: number | undefined;
   readonly refreshToken?: string | undefined;
-  /** Only for signing out. */
+  /** The ID token, which is kept only for signing out. */
   readonly idToken?: string | undefined;
 }
 
 const renewEarlyS = 60;
 
-/** Only the API judges tokens, so a wrong clock on a person's device must not keep them out. */
+/**
+ * The clock skew that a sign-in tolerates. It is a whole day, because the API decides whether tokens are valid, and a
+ * wrong clock on a person's device must not lock them out.
+ */
 export const clockToleranceS = 86_400;
 
 /**
@@ -21,7 +24,10 @@ export const clockToleranceS = 86_400;
  */
 export const needsNonce = (scope = ''): boolean => scope.split(' ').includes('openid');
 
-/** Google exchanges codes only for a secret, so it sends an ID token at once (OpenID Connect Core 1.0 §3.2). */
+/**
+ * Whether a sign-in uses the implicit flow, which returns an ID token directly (OpenID Connect Core 1.0 §3.2). Google
+ * needs it, because it exchanges authorization codes only with a client secret.
+ */
 export const isImplicit = (parameters: Record<string, string>): boolean =>
   parameters['response_type'] === 'id_token';
 

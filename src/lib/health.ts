@@ -2,8 +2,8 @@ import type { Metrics } from '../metrics/metrics.ts';
 import { withValidHost } from './request-url.ts';
 
 /**
- * State of a role: `starting` until all of its engines have been reachable, `stopping` while it finishes its work after
- * a signal.
+ * The state of a process: `starting` until all servers that it needs, such as Redis, have been reachable, `stopping`
+ * while it finishes its work after a signal.
  */
 export type RoleState = 'starting' | 'ready' | 'stopping';
 

@@ -1,4 +1,4 @@
-/** Tells the failures of a request that last until an operator acts from those of an outage. */
+/** Whether an HTTP status means a failure that lasts until an operator acts, rather than a temporary outage. */
 import { describeRefusedCertificate } from './refused-certificate.ts';
 
 export const isRefusingStatus = (status: number): boolean =>

@@ -1,16 +1,17 @@
-/** Long calculations share the event loop with other requests. */
+/** How long a calculation may run before it yields the event loop to other requests. */
 import { setImmediate } from 'node:timers/promises';
 import { Failure } from './failure.ts';
 
 const turnMs = 3;
 
-/** There is one line for the process, as there is one event loop: ten calculations delay a request no more than one. */
+/** All calculations of the process wait in this one queue, so ten of them delay a request no more than one does. */
 let line: Promise<void> = Promise.resolve();
 
 /**
- * Resolves after the requests that have arrived meanwhile, and after the calculations that were waiting.
+ * Yields to the event loop. Resolves after pending I/O events, such as new requests, and after the calculations that
+ * were already waiting have had their turn.
  *
- * @param signal of the client's connection
+ * @param signal aborted when the client disconnects
  * @throws {Failure} if the client is gone
  */
 export async function nextTurn(signal?: AbortSignal): Promise<void> {

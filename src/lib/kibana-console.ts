@@ -1,4 +1,4 @@
-/** Reads the syntax of Kibana's Dev Console, for `planbase console` and the page's Query. */
+/** Reads the syntax of Kibana's Dev Console, for `planbase console` and the web app's Query view. */
 import { toReason } from './error-reason.ts';
 import { ExplainedError } from './explained-error.ts';
 
@@ -27,7 +27,10 @@ interface Block {
 }
 
 const requestLine = /^[ \t]*(GET|POST|PUT|PATCH|DELETE|HEAD)[ \t]+(\S+)/i;
-/** A request's line, a string, a comment, or one without an end. The signs of a comment mean nothing in the first two. */
+/**
+ * Matches a request line, a string, a comment, or an unclosed block comment. Request lines and strings are matched so
+ * that a `#` or `//` inside them starts no comment.
+ */
 const token =
   /^[ \t]*(?:GET|POST|PUT|PATCH|DELETE|HEAD)[ \t]+\S+|"(?:[^"\\\n]|\\.)*"?|(?<comment>(?:#|\/\/).*|\/\*[\s\S]*?\*\/)|(?<unclosed>\/\*[\s\S]*)/gim;
 
@@ -55,7 +58,7 @@ export const hasRequestLine = (text: string): boolean =>
     .split('\n')
     .some((line) => requestLine.test(line));
 
-/** Keeps the numbers of the lines. Of a comment without an end, only the beginning stays, to be reported. */
+/** Blanks out comments, and keeps line numbers. An unclosed comment leaves its opening marker, to be reported later. */
 function removeComments(text: string): string {
   return text.replaceAll(token, (found, ...details) => {
     const { comment, unclosed } = details.at(-1);
@@ -64,7 +67,7 @@ function removeComments(text: string): string {
   });
 }
 
-/** A heading or a note after a complete request is not a part of it. */
+/** Whether a line belongs to the block before it. A heading or a note after a complete request does not. */
 function continues(block: Block, line: string): boolean {
   const mayBeJson = line.trim() === '' || /^\s*[{}[\]",:]/.test(line);
   return mayBeJson || 'mistake' in readBlock(block);
@@ -95,7 +98,7 @@ const search = /^(?:[^/]+\/)?_search\/?$/;
  * Returns the body for `POST /v1/search`, with the options that Elasticsearch also takes from the URL; undefined if the
  * request is no `_search`. Responses are always pretty.
  *
- * @param otherWay ends the advice for an option that the API lacks
+ * @param otherWay text to append to the error message about an unsupported URL parameter
  */
 export function toSearchBody({ path, body = '{}', line }: ConsoleRequest, otherWay = ''): string | undefined {
   const [route = ''] = path.split('?', 1);

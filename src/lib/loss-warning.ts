@@ -1,4 +1,4 @@
-/** What `doctor` and the pipeline say about lost writes. The page recognizes the warning by its beginning. */
+/** The warning about lost writes in `doctor` and the pipeline's status. The web app recognizes it by its beginning. */
 import { count } from './count.ts';
 
 const beginning = 'Redis has lost confirmed writes';

@@ -1,4 +1,7 @@
-/** What the page is built from. A checkout, the npm package, and the image have the same files, and so the same hash. */
+/**
+ * Lists and hashes the source files of the web app. A checkout, the npm package, and the image have the same files, and
+ * so the same hash.
+ */
 import { readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 

@@ -1,13 +1,15 @@
 /**
- * The page's bundles are committed only at a release, because any two changes to them conflict. In between, the first
- * process that needs them builds them.
+ * The web app's bundles are committed only at a release, because any two changes to them conflict. In between, the
+ * first process that needs them builds them.
  */
 import { readdir, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ExplainedError } from './explained-error.ts';
 import { hashName, hashPageSources } from './page-sources.ts';
 
-/** Names a folder with a build of the page, which is then used whatever the sources are. */
+/**
+ * The environment variable that names a folder with a build of the web app, which is used regardless of the sources.
+ */
 export const testPageVariable = 'PLANBASE_TEST_PAGE';
 
 /** The text of each script and of the style sheet, by name. */
@@ -25,7 +27,7 @@ export async function readPage(root = join(import.meta.dir, '../..')): Promise<B
   const cached = await Bun.file(cache).json().catch(ignore);
   if (cached?.hash === hash) return cached.bundles;
   const bundles = await buildApart(root);
-  // A file may have been saved during the build.
+  // Cache the build only if no source file has changed while it ran.
   if (hashPageSources(root) === hash) await tryReplace(cache, JSON.stringify({ hash, bundles }));
   return bundles;
 }
@@ -38,7 +40,7 @@ async function readFolder(folder: string): Promise<Bundles> {
   return Object.fromEntries(await Promise.all(files));
 }
 
-/** In another process, so that the API doesn't keep the bundler's memory. */
+/** Builds the bundles in a child process, so that the API doesn't keep the bundler's memory. */
 async function buildApart(root: string): Promise<Bundles> {
   const command = [process.execPath, '--no-install', 'web/build.ts', '--print'];
   const child = Bun.spawn(command, { cwd: root, stderr: 'pipe' });
@@ -47,7 +49,7 @@ async function buildApart(root: string): Promise<Bundles> {
   return JSON.parse(output);
 }
 
-/** Other processes see the old file or the whole new one. In a read-only folder, each builds for itself. */
+/** Replaces a file atomically. Failures are ignored, so in a read-only folder, each process builds its own bundles. */
 async function tryReplace(path: string, text: string): Promise<void> {
   const draft = `${path}.${crypto.randomUUID()}`;
   try {

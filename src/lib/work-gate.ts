@@ -1,6 +1,6 @@
 /**
- * A gate that is open while this process may work: while its version fits the index, or its engines belong to the same
- * store.
+ * A gate that pauses a process's work while a precondition fails: for example, that its version fits the search index,
+ * or that its Redis, RabbitMQ, and Elasticsearch belong to the same store.
  */
 export class WorkGate {
   #isOpen = false;

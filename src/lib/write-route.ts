@@ -14,7 +14,7 @@ export interface WriteRoute {
 /** Half of the default `SWEEP_AFTER_MS`, after which consumers take a write from Redis without its message. */
 const maxQueuedMs = 4_000;
 
-/** @param timeline of a write that is searchable */
+/** @param timeline the timeline of a write that has become searchable */
 export function findWriteRoute({ committed, relayed, delivered }: Timeline): WriteRoute {
   if (committed === undefined || delivered === undefined) {
     const text =

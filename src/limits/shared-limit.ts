@@ -11,7 +11,7 @@ export const anonymous = '\t';
 
 /** Returns the key by which limits count a caller: its organization, or its subject if it has none or is anonymous. */
 export function ownerOf({ org, issuer, subject, isAnonymous }: Caller): string {
-  // Names of organizations have no control characters, so these cannot be one.
+  // Both prefixes are control characters, which no organization's name has, so the keys cannot collide.
   if (isAnonymous) return `${anonymous}${subject}`;
   return org ?? `\n${issuer} ${subject}`;
 }
@@ -33,11 +33,12 @@ export interface Bounds {
 }
 
 /**
- * Limits how much each caller, and all callers together, may hold at a time. Callers that hold nothing take no memory. A
- * caller is a result of `ownerOf`.
+ * Limits how much each caller, and all callers together, may hold at a time. Callers that hold nothing take no memory.
+ * A caller is a result of `ownerOf`.
  *
- * Anybody can be many anonymous callers. So together they get no more than one organization, and at most a quarter of
- * the total. Each of them gets half of that, but only an eighth once half is in use, so that two cannot lock out the rest.
+ * One person can appear as many anonymous callers. So together they get no more than one organization, and at most a
+ * quarter of the total. Each of them gets half of that, but only an eighth once half is in use, so that two cannot lock
+ * out the rest.
  */
 export class SharedLimit {
   readonly bounds: Bounds;
@@ -121,7 +122,9 @@ export class SharedLimit {
     return new Reservation(this, caller);
   }
 
-  /** For slots and reservations only, after a check. A negative difference releases. */
+  /**
+   * Adds to what a caller holds, or releases if negative. Checks no limit, so it is only for slots and reservations.
+   */
   change(caller: string, difference: number): void {
     const held = (this.#held.get(caller) ?? 0) + difference;
     if (held > 0) this.#held.set(caller, held);

@@ -1,6 +1,6 @@
 interface Owner {
   running: number;
-  /** Each starts the next task. */
+  /** For each waiting task, oldest first, the function that lets it start. */
   readonly waiting: (() => void)[];
 }
 
@@ -26,7 +26,7 @@ export class Turns {
     try {
       return await task();
     } finally {
-      // The next task takes over this place.
+      // Hand the slot directly to the next waiting task, if there is one.
       const next = own.waiting.shift();
       if (next !== undefined) next();
       else {

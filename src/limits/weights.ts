@@ -8,19 +8,22 @@ const requestMs = 5;
 
 const toSurcharge = (ms: number): number => Math.max(Math.round(ms / requestMs) - 1, 0);
 
-/** For each part of a market that is not in memory. A county's plans take longest, and its other parts far less. */
+/**
+ * The surcharge for each part of a market's data that must be loaded into memory. A county's plans take longest, and
+ * the other parts far less.
+ */
 export const loadSurcharge = 10;
 
-/** For correcting the typos of a text, which takes three more searches, one of them fuzzy. */
+/** The surcharge for correcting the typos of a text, which takes three more searches, one of them fuzzy. */
 export const correctionSurcharge = 10;
 
-/** For reading a text as a phrase, which takes one more search, and looks for places in it. */
+/** The surcharge for parsing a search text into filters, which takes one more search, and a lookup of place names. */
 export const readingSurcharge = 10;
 
-/** For parsing and validating a body. Many small objects take longest. */
+/** Returns the surcharge for parsing and validating a body. Many small objects take longest. */
 export const weighBody = (bytes: number): number => Math.floor(bytes / 32_768);
 
-/** For sending a document that is already serialized. */
+/** Returns the surcharge for sending a document that is already serialized. */
 export const weighDocument = (bytes: number): number => Math.floor(bytes / 1_048_576);
 
 /** @param wholePlans how many of the page's items have their whole plan */

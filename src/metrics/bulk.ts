@@ -1,7 +1,7 @@
 import { shortSeconds, sizes } from './buckets.ts';
 import type { Metrics } from './metrics.ts';
 
-/** Numbers of items of one bulk, by outcome. */
+/** The numbers of items in one Elasticsearch bulk request, by outcome. */
 export interface BulkItems {
   /** Written, removed, or already absent. */
   readonly done: number;
@@ -9,11 +9,10 @@ export interface BulkItems {
   readonly conflict: number;
   /** Rejected for their content. */
   readonly rejected: number;
-  /** Not done because an engine failed: they are sent again. */
+  /** Not done because Elasticsearch failed. These items are sent again. */
   readonly unfinished: number;
 }
 
-/** Measures bulks. */
 export type BulkMeter = ReturnType<typeof measureBulks>;
 
 const byteSizes = [4_096, 16_384, 65_536, 262_144, 1_048_576, 4_194_304, 16_777_216, 67_108_864];

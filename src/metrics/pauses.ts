@@ -1,6 +1,6 @@
 import type { Metrics } from './metrics.ts';
 
-/** Measures the pauses of the parts of a process. */
+/** Measures how often and how long each part of a process pauses because a dependency fails. */
 export type PauseMeter = ReturnType<typeof measurePauses>;
 
 /** Measures the pauses of one part. */

@@ -6,7 +6,7 @@ export type ProjectionMeter = ReturnType<typeof measureProjection>;
 
 /**
  * @param nowMs Redis' clock, by which revisions are numbered
- * @param waiting how many announced changes of each lane wait in the process
+ * @param waiting returns how many received changes wait in this process, for each lane (work queue)
  */
 export function measureProjection(
   metrics: Metrics,
@@ -45,19 +45,19 @@ export function measureProjection(
   );
   for (const to of ['retry', 'dead']) rejections.with({ to });
   return {
-    /** A batch of announced changes was written, in `seconds` with all attempts. */
+    /** Records that a batch of changes was written. `seconds` includes retries. */
     recordBatch(count: number, seconds: number) {
       written.add(count);
       size.observe(count);
       writing.observe(seconds);
     },
-    /** Written entries were refreshed and marked, in `seconds` with all attempts. */
+    /** Records how long it took to refresh the index and mark the written changes as done, including retries. */
     recordRefresh: (seconds: number) => refreshing.observe(seconds),
-    /** Changes became visible; revisions as messages name them, in decimal digits. */
+    /** Records the lag of changes that have become visible, given their revisions in decimal digits. */
     recordVisible(revisions: readonly string[]) {
       const now = nowMs();
       for (const revision of revisions) {
-        // `0` means no change in particular. Other revisions are microseconds.
+        // A revision is its commit time in microseconds, except for `0`, which stands for no particular change.
         if (revision !== '0') lag.observe(Math.max(now - Number(revision) / 1_000, 0) / 1_000);
       }
     },

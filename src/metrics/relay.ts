@@ -1,7 +1,7 @@
 import { longSeconds, shortSeconds, sizes } from './buckets.ts';
 import type { Metrics } from './metrics.ts';
 
-/** Measures the relay. */
+/** Measures the relay, which publishes changes from Redis to RabbitMQ. */
 export type RelayMeter = ReturnType<typeof measureRelay>;
 
 /** @param nowMs Redis' clock, by which revisions are numbered */
@@ -27,7 +27,7 @@ export function measureRelay(metrics: Metrics, nowMs: () => number) {
   );
   const trims = metrics.counter('planbase_stream_trimmed_total', 'Entries removed from the stream.');
   return {
-    /** Changes were announced and confirmed, in `seconds`; revisions in decimal digits. */
+    /** Records a batch that RabbitMQ confirmed after `seconds`. Its revisions are commit times in microseconds. */
     recordAnnounced(revisions: readonly string[], seconds: number) {
       changes.add(revisions.length);
       size.observe(revisions.length);
@@ -42,7 +42,6 @@ export function measureRelay(metrics: Metrics, nowMs: () => number) {
   };
 }
 
-/** Measures the sweeper. */
 export type SweeperMeter = ReturnType<typeof measureSweeper>;
 
 export function measureSweeper(metrics: Metrics) {

@@ -5,7 +5,7 @@ import type { Metrics } from './metrics.ts';
 /** The metrics of one operation. */
 interface OperationMetrics {
   readonly duration: Histogram;
-  /** By status. */
+  /** The response counters, by HTTP status. */
   readonly answers: Map<number, Counter>;
 }
 

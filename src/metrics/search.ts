@@ -33,11 +33,11 @@ export function measureSearch(metrics: Metrics) {
     )
     .with({ queue: 'search' });
   return {
-    /** Counts the results of marks, one for each plan. */
+    /** Counts the results of marking plans as indexed in Redis, one for each plan. */
     recordMarks(results: readonly string[]) {
       for (const result of results) marks.with({ result }).add();
     },
-    /** Counts claimed plans that were written. */
+    /** Counts indexed plans that a consumer claimed directly from Redis, without a message. */
     recordBackfilled: (plans: number) => backfilled.add(plans),
     /** Counts plans that were claimed because they were overdue. */
     recordOverdue: (plans: number) => overdue.add(plans),

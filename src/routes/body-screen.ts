@@ -9,11 +9,14 @@ import * as checks from './generated/validators.js';
 const names = new Map<unknown, string>(Object.entries(checks).map(([name, check]) => [check, name]));
 
 /**
- * Judges large bodies on another thread. Neither `JSON.parse` nor a validator can pause, and together they take up to
- * 120 ms for a malformed MiB. The thread starts with the first such body, and never keeps the process alive.
+ * Parses and validates large request bodies on a worker thread. Neither `JSON.parse` nor a validator can pause, and
+ * together they take up to 120 ms for a malformed MiB. The thread starts with the first such body, and never keeps the
+ * process alive.
  */
 export class BodyScreen {
-  /** Each owner has at most one body in the common line, so owners take turns. */
+  /**
+   * A body waits in its owner's queue first, so each owner has at most one in the common queue, and owners take turns.
+   */
   readonly #own = new Turns(1);
   readonly #common = new Turns(1);
   #worker: Worker | undefined;

@@ -9,9 +9,11 @@ export type Refusal =
   | { readonly detail: string; readonly faults: readonly Fault[] };
 
 /**
- * @param hint for a client that sends several values; undefined for none
- * @param respell rewrites the value before it is checked
- * @param explain rewrites the faults of the value
+ * Parses a JSON body, and validates it with `check`. Returns its value, or why it is refused.
+ *
+ * @param hint advice for a client that sends several values; undefined for none
+ * @param respell rewrites the value before it is validated
+ * @param explain rewrites the validation errors
  */
 export function judgeBody(
   bytes: Uint8Array,
@@ -40,7 +42,7 @@ export function judgeBody(
 
 const notUtf8 = 'The body is not valid UTF-8 (RFC 8259 §8.1).';
 
-/** Judges a body that its handler takes as a text. */
+/** Decodes and validates a body that its handler takes as plain text. */
 export function judgeText(bytes: Uint8Array, check: Check): ReturnType<typeof judgeBody> {
   let value: string;
   try {

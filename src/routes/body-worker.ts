@@ -1,4 +1,4 @@
-/** The thread of a `BodyScreen`. It answers each question with a refusal, or with null for a valid body. */
+/** The worker thread of `BodyScreen`. It validates each body, and answers why it is refused, or null if it is valid. */
 import { parentPort } from 'node:worker_threads';
 import { addRemedies } from '../handlers/search/remedies.ts';
 import { respellBody } from '../handlers/search/spellings.ts';
@@ -14,7 +14,8 @@ export interface Question {
 const byName = { ...checks };
 
 parentPort?.on('message', ({ bytes, check, hint }: Question) => {
-  // A referral to the other route would make this thread load the compiler, and with it Elasticsearch's client.
+  // This does not use `addRemediesAndReferral`, which can point a client to `/v1/elastic`. That would make this thread
+  // load the search compiler, and with it Elasticsearch's client.
   const verdict = judgeBody(bytes, byName[check], hint, respellBody, addRemedies);
   parentPort?.postMessage('value' in verdict ? null : verdict);
 });

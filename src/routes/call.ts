@@ -32,7 +32,7 @@ const empty = Object.freeze({});
 export class Call {
   readonly target: Target;
   readonly method: string;
-  /** On the clock of `performance.now()`. */
+  /** When the request began, on the clock of `performance.now()`. */
   readonly startedMs = performance.now();
   params: Readonly<Record<string, unknown>> = empty;
   query: Readonly<Record<string, unknown>> = empty;

@@ -4,7 +4,9 @@ import { methods, requestHeaders, responseHeaders } from './generated/headers.ts
 /** Headers that the protocol layer reads, next to those that the contract declares. */
 const ownRequestHeaders = ['authorization', 'content-type', 'traceparent'];
 
-/** Search UI names itself in this header. Nothing reads it, but a browser sends no request with one that is not allowed. */
+/**
+ * Elastic's Search UI library sends this header. Planbase ignores it, but must allow it, or browsers block the request.
+ */
 const ignoredRequestHeaders = ['x-elastic-client-meta'];
 
 /** The longest time for which all browsers cache a preflight (Fetch §4.9). */
@@ -31,7 +33,7 @@ export function cors(origins: readonly string[]) {
   const exposed = ['allow', 'trace-id', ...responseHeaders].join(', ');
   return new Elysia().onRequest(({ request, set }) => {
     const { headers, method } = request;
-    // Set for every origin: a cache must not give one the answer for another.
+    // Set on every response, so that a cache never serves one origin's response to another.
     set.headers.vary = 'Origin';
     const origin = headers.get('origin');
     if (origin === null || !allowed.has(origin)) return;

@@ -15,7 +15,7 @@ const stalledMs = 1_000;
  */
 export class Deadlines {
   readonly #durationMs: number;
-  /** In the order of insertion, which is also that of the times. */
+  /** The running deadlines. All have the same duration, so they expire in the order of insertion. */
   readonly #started = new Set<Deadline>();
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** When the timer should fire. */

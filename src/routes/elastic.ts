@@ -18,11 +18,11 @@ export const readPath = (url: string): string => URL.parse(withValidHost(url))?.
 
 export const isElasticPath = (path: string): boolean => path === elasticBase || path.startsWith(belowBase);
 
-/** Also holds for a path below the base that no operation has. */
+/** Whether a request is for a path below `/v1/elastic`, even one that no operation has. */
 export const isElasticCall = ({ target, request }: Call): boolean =>
   isElasticPath(target.path ?? readPath(request.url));
 
-/** The guides of Elastic's libraries pass their secret as an API key. */
+/** Turns `ApiKey …` into `Bearer …` below `/v1/elastic`, because the guides of Elastic's libraries send API keys. */
 export const respellApiKey = ({ target }: Call, authorization: string | null): string | null =>
   authorization !== null && isElasticPath(target.path ?? '')
     ? authorization.replace(/^apikey /i, 'Bearer ')
@@ -77,6 +77,6 @@ export function judgeElasticBody(bytes: Uint8Array, check: Check): ReturnType<ty
 /** Returns how many requests a call counts as, once its body has been read: one for each of its searches. */
 export function countRequests({ target, body }: Call): number {
   if (target.id !== 'multiSearch' && target.id !== 'multiSearchPlanIndex') return 1;
-  // Both operations have this body.
+  // The cast is safe, because both operations have the same type of body.
   return countSearches((body as Requests['multiSearch']['body']).value);
 }

@@ -9,7 +9,7 @@ export interface Consumes {
   readonly mediaTypes: readonly string[];
 }
 
-/** The registered name, and one that many clients send for it. */
+/** The registered name of the UTF-8 charset, and another spelling that many clients send. */
 const utf8Names: ReadonlySet<string> = new Set(['utf-8', 'utf8']);
 
 /**
@@ -86,7 +86,7 @@ export function negotiate(accept: string | null, offered: readonly string[]): st
   const [first] = offered;
   // Fast path for nearly every request.
   if (accept === null || accept === first || accept === '*/*') return first;
-  // Clients by openapi-generator prefer JSON, even if only the errors of an operation are JSON.
+  // Clients made by openapi-generator ask for a JSON type, even if only the errors of an operation are JSON.
   if (accept === 'application/problem+json') return first;
   const ranges = accept.split(',').flatMap(parseRange);
   if (ranges.length === 0) return first;

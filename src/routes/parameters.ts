@@ -70,7 +70,10 @@ export function readParameters(
 
 const noTexts: ReadonlyMap<string, readonly string[]> = new Map();
 
-/** A request line has room for thousands of names, and an answer with all of them would be many times as long. */
+/**
+ * The most unknown or malformed query parameters to report. A URL can have thousands, and an answer that listed all
+ * would be many times as long as the request.
+ */
 const maxQueryFaults = 20;
 
 function unknownNames(
@@ -122,7 +125,7 @@ export function decodePath(
   const parts = template.split('/').slice(1);
   // An app that embeds the routes may have a prefix.
   const segments = new URL(withValidHost(url)).pathname.split('/').slice(-parts.length).map(decode);
-  // In the URL, dot segments have been resolved.
+  // `URL` resolves `.` and `..` segments, so the path may no longer fit the template. Then no parameter is read.
   if (parts.some((part, at) => !part.startsWith('{') && part !== segments[at])) return {};
   return Object.fromEntries(parts.map((part, at) => [part.slice(1, -1), segments[at] ?? null]));
 }
@@ -148,7 +151,7 @@ function readTexts(parameter: Parameter, texts: readonly string[], faults: Fault
     return fallback;
   }
   if (list) {
-    // A comma has no other meaning in a number.
+    // Lists of numbers or booleans may also be comma-separated, because a comma cannot be part of such a value.
     const items = parameter.scalar === 'string' ? texts : texts.flatMap((text) => text.split(','));
     const values = items.map((text) => coerce(parameter.scalar, text));
     return checked(parameter, values, faults);

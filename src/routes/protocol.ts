@@ -195,11 +195,11 @@ export function bindHandlers<
       // Otherwise, Bun keeps up to 1 MiB of a body that nobody reads until the answer.
       if (call.method === 'DELETE' && call.mediaType === undefined)
         call.request.body?.cancel().catch(() => {});
-      // The hooks of the route and the types of the handler come from one contract.
+      // The cast is safe, because the route's hooks and the handler's types are generated from the same contract.
       const run = () => (handlers[id] === undefined ? notServed : handlers[id](call as never, context));
       if (call.reservation !== undefined) return answerLater(call, set, run);
       const answer = run();
-      // A cached plan is there at once, and promises would take a tenth of the time for it.
+      // A handler answers synchronously for a cached plan, where promises would take a tenth of the request's time.
       if (answer instanceof Promise) return answerLater(call, set, () => answer);
       return call.target.write(call, set, answer as AnyAnswer);
     };

@@ -4,7 +4,7 @@ import { HttpProblemError } from './answer.ts';
 
 const windowMs = 60_000;
 
-/** Further addresses in one minute count as one, so that the counts take bounded memory. */
+/** Beyond this many callers in a minute, new anonymous addresses share one count, so that memory stays bounded. */
 const maxCallers = 100_000;
 
 /** Limits the requests of each organization and anonymous address in a minute, and tells clients how many are left. */
@@ -32,12 +32,12 @@ export class RequestRate {
     return { ...principal, surcharge: this.openSurcharge(principal, headers) };
   }
 
-  /** Returns a function that counts a request, which has been charged once, as further ones. It throws like `charge`. */
+  /** Returns a function that charges an already counted request as several more. That function throws like `charge`. */
   openSurcharge(principal: Principal, headers: Record<string, string | number>): (requests: number) => void {
     const { max } = principal.isAnonymous ? this.#perAddress : this.#perOrg;
     let paid = 1;
     return (requests: number) => {
-      // However low the limit is, any request can be the first of a minute.
+      // A request never counts as more than the whole limit, so even the costliest one can succeed in a new minute.
       const due = Math.min(requests, max - paid);
       if (due <= 0) return;
       this.#count(principal, headers, due, paid + due);
@@ -45,7 +45,10 @@ export class RequestRate {
     };
   }
 
-  /** @param weight what the whole request counts as, including `due` */
+  /**
+   * @param due the number of requests to add to the caller's count now
+   * @param weight what the whole request counts as, including `due`
+   */
   #count(principal: Principal, headers: Record<string, string | number>, due: number, weight: number): void {
     const nowMs = Math.floor(performance.now());
     if (nowMs >= this.#endsMs) {
@@ -78,7 +81,7 @@ export class RequestRate {
 
 interface Quota {
   readonly name: string;
-  /** Begins a sentence. */
+  /** The subject of the error message, such as "Your organization". */
   readonly who: string;
   readonly max: number;
   readonly policy: string;

@@ -80,7 +80,7 @@ export function createServer<Context>({
   streamIdleMs = 300_000,
   ...rest
 }: ServerOptions<Context>): Server {
-  /** Request with a rewritten URL → the received one, which Bun knows. */
+  /** Maps a request with a rewritten URL to the original one, which Bun needs to set the connection's timeout. */
   const received = new WeakMap<Request, Request>();
   const setIdleTimeout = (request: Request, seconds: number) =>
     app.server?.timeout(received.get(request) ?? request, seconds);
@@ -109,7 +109,7 @@ export function createServer<Context>({
   const app: AnyElysia = new Elysia({ strictPath: true, handler: { standardHostname: false } })
     .headers(securityHeaders)
     .decorate('call', undefined as Call | undefined)
-    // Elysia would take the start of a bare path for the host.
+    // Without a Host header, `request.url` is only a path, whose start Elysia would take for the host.
     .onRequest(({ request }) =>
       request.url.startsWith('/') ? routeAs(withValidHost(request.url), request) : undefined,
     )

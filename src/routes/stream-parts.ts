@@ -3,7 +3,7 @@ import type { JsonInParts } from './answer.ts';
 /**
  * Encodes each part only when the client is ready for it, and releases the parts when the stream ends in any way.
  *
- * @param signal of the client's connection
+ * @param signal aborted when the client disconnects
  */
 export function streamParts(
   { parts, release }: JsonInParts<unknown>,

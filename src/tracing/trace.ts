@@ -63,7 +63,7 @@ function isSampled(traceparent: string): boolean {
 const form = /^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}(?:-.*)?$/;
 const allZero = /^[0-9a-f]{2}-(?:0{32}-|[0-9a-f]{32}-0{16}-)/;
 const length = '00-'.length + 32 + 1 + 16 + 1 + 2;
-/** A later version may be longer, and is not read beyond this. */
+/** The longest `traceparent` that is accepted. Later versions of the header may be longer than version 00. */
 const maxLength = 512;
 
 /** Random bytes for many traces are generated at once, because a system call costs more than everything else. */

@@ -3,17 +3,17 @@
  * for each range of bytes that the pattern tells apart. The factors are fitted to `ramBytesUsed` of Lucene 8.11.
  */
 
-/** Lucene gives up before it has this many. */
+/** Lucene's limit on the states of an automaton, beyond which counting can stop. */
 const maxStates = 10_000;
 
 const baseBytes = 3_000;
 
-/** For a prefix, or a whole value in any case. */
+/** Estimates the automaton for a prefix, or for a whole value that is matched case-insensitively. */
 export function measureLiteral(text: string, ignoresCase: boolean): number {
   return baseBytes + Buffer.byteLength(text) * measureRow(text, ignoresCase);
 }
 
-/** For a range of texts. The two bounds share the states of their common beginning. */
+/** Estimates the automaton for a range of texts. The two bounds share the states of their common beginning. */
 export function measureRange(lower: string, upper: string): number {
   let shared = 0;
   while (shared < upper.length && lower[shared] === upper[shared]) shared += 1;
@@ -22,14 +22,17 @@ export function measureRange(lower: string, upper: string): number {
 
 export function measureWildcard(pattern: string, ignoresCase: boolean): number {
   const folded = ignoresCase ? pattern.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase()) : pattern;
-  // Lucene also tells apart whether a text has just reached a later `*`.
+  // With several `*`, the states count twice, because Lucene also tracks whether a text has just reached a later `*`.
   const states = countStates(folded) * (pattern.indexOf('*') < pattern.lastIndexOf('*') ? 2 : 1);
   // Reading a character as UTF-8 takes further states, and telling apart those beyond ASCII takes more.
   const rows = states * (12.5 + countWideBytes(pattern));
   return baseBytes + rows * measureRow(pattern, ignoresCase);
 }
 
-/** For a search within a facet. As in a wildcard with two `*`, each character takes about 25 rows. */
+/**
+ * Estimates the automaton for the `include` pattern of a search within a facet. As in a wildcard with two `*`, each
+ * character takes about 25 rows.
+ */
 export const measureInclude = (pattern: string): number => 25 * measureLiteral(pattern, false);
 
 export function measureFuzzy(text: string, edits: number): number {
@@ -39,7 +42,8 @@ export function measureFuzzy(text: string, edits: number): number {
 }
 
 function measureRow(text: string, ignoresCase: boolean): number {
-  // A column begins at each byte that occurs, and after it. Every search by a range comes here, and sets would be slow.
+  // A column begins at each byte value in the text, and at the next value. This runs for every range of texts, so it
+  // uses a typed array, which is faster than a `Set`.
   const beginsColumn = new Uint8Array(257);
   for (const byte of Buffer.from(ignoresCase ? text.toLowerCase() + text.toUpperCase() : text)) {
     beginsColumn[byte] = 1;

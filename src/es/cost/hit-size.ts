@@ -19,7 +19,7 @@ interface HitOptions {
 /** A benefit's long texts, which a hit has only if the search names them. */
 export const longTexts: readonly string[] = ['notes', 'exclusions'];
 const longTextCharacters = 20_000;
-/** Unlike a name, they may have control characters, each of which takes six bytes in JSON. */
+/** Unlike a name, a long text may have control characters, each of which takes six bytes in JSON. */
 const longTextBytes = 6 * longTextCharacters;
 
 /** A document has at most one name: `name` or `planName`. */
@@ -27,9 +27,9 @@ const nameCharacters = 1_000;
 const nameBytes = 4 * nameCharacters;
 /** All other fields of a document together, which are ids, labels and numbers. */
 const otherBytes = 3_000;
-/** A plan's cost shares with ten tiers. */
+/** The size of a plan's cost shares with ten network tiers. */
 const costShareBytes = 5_000;
-/** The field of `plan-hits.ts` has a name, all other fields, and the cost shares, in base64. */
+/** The size of the field `planHit` (see `plan-hits.ts`): a name, all other fields, and the cost shares, in base64. */
 const planHitBytes = Math.ceil(((nameBytes + otherBytes + costShareBytes) * 4) / 3);
 const sortValueBytes = 300;
 /** The most texts in the list of a custom field. */
@@ -45,7 +45,7 @@ export function measureHit({ sort = [], highlight, _source: source, docvalue_fie
   return otherBytes + textBytes + highlightBytes;
 }
 
-/** `_source` names its fields alone, in a list, or in `includes`. */
+/** Lists the fields that a `_source` option asks for, whether it is a single name, a list, or has `includes`. */
 function listIncluded(source: unknown): unknown[] {
   if (Array.isArray(source)) return source;
   return source instanceof Object && 'includes' in source ? listIncluded(source.includes) : [source];
@@ -66,7 +66,7 @@ export function measureSort(sort: Sort = []): number {
 export const listCriteria = (sort: Sort = []): [string, estypes.FieldSort][] =>
   [sort].flat().flatMap((each) => Object.entries(typeof each === 'string' ? { [each]: {} } : each));
 
-/** A text in a nested document can be as long as a name. */
+/** Lists the sort fields whose values can be as long as a name: the names, and texts in nested documents. */
 const listNameFields = (sort: Sort): string[] =>
   listCriteria(sort).flatMap(([field, { nested, unmapped_type = 'keyword' }]) =>
     field.endsWith('.keyword') || (nested && unmapped_type === 'keyword') ? [field] : [],

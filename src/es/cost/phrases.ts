@@ -12,13 +12,17 @@ interface Word {
 /** The rules of Unicode's Annex 29, which the analyzer's tokenizer follows, too. */
 const segmenter = new Intl.Segmenter('en', { granularity: 'word' });
 
-/** The analyzer folds several Latin letters beyond ASCII to an `s`, or to two letters. */
+/**
+ * Counts the forms of a word: two if it may be a plural, and otherwise one. A non-ASCII Latin letter near the end
+ * counts as a possible plural, because the analyzer folds several of them to an `s`, or to two letters.
+ */
 const countForms = (part: string): number =>
   /..s$|[\p{Script=Latin}--\p{ASCII}].?$/iv.test(withoutAccents(part.normalize('NFKC'))) ? 2 : 1;
 
 function splitWords(text: string): string[] {
   if (/^[a-z\d ]*$/i.test(text)) return text.split(' ');
-  // As the character filter `hyphens` does. "2,500" counts as two parts, which it has in an index of 1.3.0.
+  // Replace hyphens as the character filter `hyphens` in `analysis.ts` does. "2,500" counts as two parts, which it has
+  // in an index of 1.3.0.
   const marked = text.replaceAll(/(?<=\p{L})[-\u2010\u2011](?=\p{L})/gu, '_');
   // Unlike the segmenter, the tokenizer has no dictionary for Chinese and Japanese.
   const spaced = marked.replaceAll(/[\p{Script=Han}\p{Script=Hiragana}]/gu, ' $& ');
@@ -32,7 +36,7 @@ function readWord(word: string): Word {
   return { parts: parts.length, spellings: separate + joined };
 }
 
-/** @param hasSlop whether it is a phrase that allows gaps, which is spelled out as a whole */
+/** @param hasSlop whether the text is a phrase that allows gaps, which is expanded to every combination of spellings */
 export function countTerms(text: string, hasSlop: boolean): number {
   const words = splitWords(text).map(readWord);
   if (!hasSlop || words.every(({ parts }) => parts <= 1))

@@ -3,7 +3,7 @@ import { applyTable, type ClauseKind, type ClauseTable, listInner } from '../kin
 import { measureFuzzy, measureLiteral, measureRange, measureWildcard } from './automata.ts';
 import { countTerms } from './phrases.ts';
 
-// Earlier releases export it from this module.
+// Re-exported because earlier releases export `listInner` from this module.
 export { listInner };
 
 /** The memory of the buffers through which Lucene reads one term's documents and positions. */
@@ -23,7 +23,10 @@ export const workBytes = { term: 1_000, join: 30_000, scan: 50_000 };
 
 /** With this rewrite, a fuzzy word becomes a clause for each similar word in the index. See `fast-typos.ts`. */
 export const expandingRewrite = 'constant_score_boolean';
-/** Elasticsearch 7 allows this many for each word. Later versions limit those of a whole search, to fit their heap. */
+/**
+ * The maximum number of similar words to which Elasticsearch 7 expands a fuzzy word. Later versions limit the clauses
+ * of a whole search instead, to fit their heap.
+ */
 const maxSimilarWords = 1_024;
 
 /** The options of an innermost clause. */
@@ -49,7 +52,7 @@ export class QueryCost {
   rebuilt = 0;
 
   /**
-   * @param copies how often it is compiled: once more for each enclosing join with inner hits
+   * @param copies how often the query is compiled: once more for each enclosing join with inner hits
    * @param depth how many clauses enclose it, each of which repeats its values in a profile
    */
   add(query: Query, copies = 1, depth = 1): void {
@@ -65,7 +68,10 @@ export class QueryCost {
   }
 }
 
-/** What a clause takes apart from those within it. `scratch` is needed to compile it, and `matches` by a join. */
+/**
+ * The cost of one clause without its inner clauses, in bytes. `scratch` is temporary memory for compiling it, and
+ * `matches` is the memory in which a join records the matching parents.
+ */
 type Cost = Partial<Record<'compiled' | 'scratch' | 'matches' | 'buffers' | 'work' | 'repeatedWork', number>>;
 
 const nothing = () => [];
@@ -81,7 +87,7 @@ const costByKind: ClauseTable<ClauseKind, number, Cost[]> = {
   match_none: nothing,
   exists: nothing,
   parent_id: nothing,
-  // Only lists have these, with short patterns that no client can change. `guards/` allows no others.
+  // Only lists send `regexp` clauses, with short patterns that no client can change. `guards/` allows no others.
   regexp: nothing,
   has_child: ({ score_mode = 'none', min_children, max_children }) =>
     ofJoin(score_mode !== 'none' || (min_children ?? max_children) !== undefined),
@@ -96,7 +102,7 @@ const costByKind: ClauseTable<ClauseKind, number, Cost[]> = {
   terms: ofValues,
   ids: ofValues,
   range: ({ joinTokens = {} }) => {
-    // A range of tokens, unlike one of numbers, is compiled to an automaton.
+    // A range of join tokens, unlike one of numbers, is compiled to an automaton.
     const [lower, upper] = Object.values(joinTokens);
     return lower === undefined ? [] : [{ compiled: measureRange(lower, upper) }];
   },
@@ -139,7 +145,7 @@ function ofFuzzy(text: string, fuzziness: string | number, rewrite: string | und
   const bytes = measureFuzzy(text, /^auto/i.test(`${fuzziness}`) ? automatic : Number(fuzziness));
   if (rewrite !== expandingRewrite) return { buffers: bytes, repeatedWork: bytes };
   // A similar word is read without its positions, and so counts as half a term: 5.6 KB were measured in 7.17 and 9.4.
-  // None is kept, because Lucene caches no `bool` of more than 16 clauses.
+  // None stays in the query cache, because Lucene caches no `bool` of more than 16 clauses.
   const terms = (words * maxSimilarWords) / 2;
   return { buffers: bytes + terms * termBytes, work: bytes + terms * workBytes.term };
 }

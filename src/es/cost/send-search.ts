@@ -24,7 +24,7 @@ export function toReservedBytes({ bytes, isSlow }: SearchCost): number {
   return bytes <= smallBytes ? 0 : bytes;
 }
 
-/** Who waits for a search. */
+/** The caller on whose behalf a search is sent. */
 export interface Searcher {
   /**
    * The organization or user, from `ownerOf`. Owners take turns with their costly searches. A search without an owner
@@ -33,15 +33,18 @@ export interface Searcher {
   readonly owner?: string | undefined;
   /** Cancels the search in Elasticsearch. */
   readonly signal: AbortSignal;
-  /** A trial reads the live index, and so proves nothing about a snapshot whose plans may have been deleted since. */
+  /**
+   * Whether the search reads a point in time that was opened earlier. A trial search (`trial-search.ts`) cannot measure
+   * such a search, because it reads the live index, from which plans may have been deleted since.
+   */
   readonly readsOldSnapshot?: boolean | undefined;
 }
 
 /**
- * Sends a search, in its turn if it is costly. One that could need more than the whole budget waits until it is alone,
- * and runs if a trial shows that it needs less for the plans that it finds.
+ * Sends a search. A costly one first waits for its share of the memory budget. If its estimate exceeds the whole
+ * budget, it waits for all of the budget, and runs only if a trial search shows that it fits for the actual plans.
  *
- * @throws {TooCostlyError} if it is too costly to run alone, and like `SearchTurns.take`
+ * @throws {TooCostlyError} if it needs more than the whole budget. Also throws the errors of `SearchTurns.take`.
  */
 export async function sendSearch<Source>(
   search: Search,

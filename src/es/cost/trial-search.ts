@@ -19,7 +19,7 @@ interface Result {
   readonly [name: string]: unknown;
 }
 
-/** One value of a sample, on its shard and again on the node that was asked. */
+/** The size of one value that `percentiles` or `cardinality` keeps, on its shard and again on the coordinating node. */
 const valueBytes = 64;
 
 /** Returns the search that counts what `request` would keep in memory on one shard. */

@@ -10,7 +10,7 @@ type Names = readonly string[];
 
 const ofHits = ['size', 'sort', 'highlight', '_source', 'docvalue_fields'];
 
-/** The search itself, and those of its parts that are neither clauses nor aggregations. */
+/** The allowed options of the search itself, and of its parts that are neither clauses nor aggregations. */
 export const partOptions = {
   search: [
     ...ofHits,
@@ -36,7 +36,7 @@ export const partOptions = {
   'score function': ['filter', 'weight', 'field_value_factor'],
 } satisfies Record<string, Names>;
 
-/** Every clause may have these. */
+/** The options that every clause may have. */
 export const commonOptions = ['boost', '_name'];
 
 const ofJoin = ['query', 'ignore_unmapped', 'inner_hits'];
@@ -66,7 +66,7 @@ export const clauseOptions: Readonly<Record<string, Names | { readonly inField: 
     'fuzzy_rewrite',
   ],
   term: ofValue,
-  // In place of a list, options would look up the values in any document.
+  // Only a list of values is allowed. The form with options is a terms lookup, which can read any document.
   terms: { inField: [] },
   ids: ['values'],
   range: { inField: ['gt', 'gte', 'lt', 'lte'] },
@@ -80,10 +80,10 @@ export const clauseOptions: Readonly<Record<string, Names | { readonly inField: 
   parent_id: ['type', 'id', 'ignore_unmapped'],
 } satisfies Record<ClauseKind, unknown>;
 
-/** `phrase_prefix` completes a word with the first 50 of the dictionary. */
+/** `phrase_prefix` is left out, because it completes a word with the first 50 matching terms of all organizations. */
 export const multiMatchTypes: Names = ['best_fields', 'most_fields', 'phrase'];
 
-/** A `filter` has a clause in place of options. */
+/** The allowed options of each aggregation. `filter` is absent, because it has a clause in place of options. */
 export const aggregationOptions: Readonly<Record<string, Names>> = {
   avg: ['field'],
   min: ['field'],

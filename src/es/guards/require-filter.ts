@@ -20,7 +20,8 @@ export function requireCallersFilter(
 
   function checkAggregations({ aggs = {} }: Pick<Aggregation, 'aggs'>): void {
     for (const [name, aggregation] of Object.entries(aggs)) {
-      // These move to documents that the query has not matched, so everything in them needs the filter again.
+      // These aggregations move to documents that the query has not matched, so everything in them needs the filter
+      // again.
       const leavesHits = (aggregation.global ?? aggregation.children ?? aggregation.parent) !== undefined;
       const inner = Object.values(aggregation.aggs ?? {});
       if (leavesHits && (inner.length === 0 || !inner.every(({ filter }) => isRestricted(filter))))

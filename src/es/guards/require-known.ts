@@ -32,7 +32,7 @@ function refuse(what: string): never {
 
 const listSent = (object: object) => Object.entries(object).filter(([, value]) => value !== undefined);
 
-/** A value or a list in place of the options is a shorthand, which has none. */
+/** Throws if `options` has an unknown name. A plain value or a list is a clause's shorthand, and has no options. */
 function checkNames(what: string, options: unknown, known: readonly string[]): void {
   if (typeof options !== 'object' || options === null || Array.isArray(options)) return;
   for (const [name] of listSent(options)) if (!known.includes(name)) refuse(`${name} in ${what}`);
@@ -75,7 +75,7 @@ function checkClause(clause: Query): void {
   for (const inner of listInner(clause)) checkClause(inner);
 }
 
-/** For these clauses, safety depends on the values of their options. */
+/** Checks `multi_match`, `fuzzy`, and `regexp`, whose safety depends on the values of their options. */
 function checkDictionaryUse(clause: Query): void {
   const { multi_match, fuzzy = {}, regexp } = clause;
   if (multi_match?.type !== undefined && !multiMatchTypes.includes(multi_match.type))

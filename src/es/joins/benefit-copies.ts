@@ -20,7 +20,7 @@ const selectCopied = <Value>(all: Readonly<Record<string, Value>>) =>
   Object.fromEntries(Object.entries(all).filter(([field]) => fields.has(field)));
 
 export const copiesMapping = {
-  // While a later version rebuilds the index, it may write benefits with more fields to this one.
+  // Unknown fields are ignored, because a later version may write benefits with more fields here during its rebuild.
   [copiesPath]: { type: 'nested', dynamic: false, properties: selectCopied(properties) },
 } as const;
 
@@ -56,7 +56,7 @@ export function toCopyFilter(clause: Query, org?: FieldValue): Query | undefined
 }
 
 /**
- * Returns what sorts plans by a field of their children; undefined if the copies cannot express it.
+ * Returns the options that sort plans by a field of their children; undefined if the copies cannot express it.
  *
  * @param filter selects the children, as the query of a `has_child` does, but without a clause on their organization
  */

@@ -54,7 +54,7 @@ export const toPrefix = ({ relation, code }: Subject, field: string): string =>
 export const toToken = (subject: Subject, field: string, value: FieldValue): string =>
   toPrefix(subject, field) + encode(value);
 
-/** Returns the token of the plans that have such an object. */
+/** Returns the token which says that a plan has an object of this relation, and with this code if one is given. */
 export const toPresenceToken = ({ relation, code }: Subject): string =>
   code === undefined ? relation : toToken({ relation }, codeField, code);
 

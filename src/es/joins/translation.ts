@@ -1,5 +1,6 @@
 /**
- * Translates a `has_child` of plans into a search for their tokens. Each step returns undefined if tokens cannot tell.
+ * Translates a `has_child` of plans into a search for their join tokens (see `tokens.ts`). Each step returns undefined
+ * if tokens cannot express its clause.
  *
  * No result contains `match_all` or `match_none`. Elasticsearch would simplify the clauses around those, and drop their
  * inner hits.
@@ -29,7 +30,7 @@ const hasToken = (token: string): Query => ({ term: { joinTokens: token } });
 /** Stands in for `match_none`: no plan has this token. */
 const noPlan = hasToken('-');
 
-/** Matches plans whose tokens say that they have such an object. */
+/** Matches plans whose tokens say that they have an object of the subject's relation and code. */
 export const hasObject = (subject: Subject): Query => hasToken(toPresenceToken(subject));
 
 /** The translation of one join. */
@@ -104,7 +105,10 @@ export class Translation {
     return condition && this.#ofCondition(subject, condition);
   }
 
-  /** A range of tokens visits one for each distinct amount, so a plan's own copy of the amount is faster. */
+  /**
+   * Like `ofCondition`, but tests a range on the plan's own copy of the amount, if there is one. That is faster than a
+   * range of tokens, which visits one token for each distinct amount.
+   */
   #ofCondition(subject: Subject, condition: Condition): Query | undefined {
     const { field, bounds } = condition;
     const copy = subject.code === undefined ? findOwnAmountOf(subject.relation, field) : undefined;

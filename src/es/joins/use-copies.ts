@@ -1,4 +1,7 @@
-/** Replaces joins to benefits by steps into their copies. Results stay the same, and any other join stays. */
+/**
+ * Replaces joins to benefits by `nested` queries and aggregations on the copies of benefits in the plan's document (see
+ * `benefit-copies.ts`). Results stay the same, and other joins are left as they are.
+ */
 
 import type { estypes } from '@elastic/elasticsearch';
 import type { FieldValue } from '../../plan/document/tree.ts';
@@ -27,7 +30,10 @@ function toNestedQuery({ has_child: join }: Query, org: Org): Query | undefined 
   return query && { nested: { path: copiesPath, query, score_mode: 'none', ignore_unmapped: true } };
 }
 
-/** A join collects its documents after all other aggregations have ended, so no branch mixes it with the copies. */
+/**
+ * Replaces either all joins in a branch of aggregations, or none. Joins and copies are never mixed in a branch, because
+ * a join collects its documents after all other aggregations have ended.
+ */
 function rewriteAggregation(aggregation: Aggregation, org: Org): Aggregation {
   if (readAggregation(aggregation).reads === 'join') return onPlans(aggregation, org) ?? aggregation;
   const { aggs } = aggregation;
@@ -44,7 +50,7 @@ function onPlans(aggregation: Aggregation, org: Org): Aggregation | undefined {
     : withInner(aggregation, aggs, onPlans, org);
 }
 
-/** Leaves out the hidden steps that let every copy through, because each would still collect them all. */
+/** Removes the compiler's wrapper filters that have become `match_all`, because each would still collect every copy. */
 function skipIdleSteps(step: Aggregation | undefined): Aggregation | undefined {
   const visible = step?.aggs?.[visiblePart];
   const moved = visible?.aggs?.[movedPart];
@@ -52,7 +58,7 @@ function skipIdleSteps(step: Aggregation | undefined): Aggregation | undefined {
   return { ...step, aggs: moved.filter?.match_all ? (moved.aggs ?? {}) : { [movedPart]: moved } };
 }
 
-/** Returns an aggregation of benefits as one of their copies; undefined if it needs more than those have. */
+/** Rewrites an aggregation on benefits to read their nested copies; undefined if it needs more than the copies have. */
 function onCopies(aggregation: Aggregation, org: Org): Aggregation | undefined {
   const { parent, aggs } = aggregation;
   if (parent?.type === copiedRelation) return withInner({ reverse_nested: {} }, aggs, onPlans, org);

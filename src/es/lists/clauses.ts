@@ -13,7 +13,7 @@ export const inRangeOrAbsent = (field: string, range: object): Query => {
   return anyOf([{ range: { [field]: range } }, { bool: { must_not: [{ exists: { field } }] } }]);
 };
 
-/** Enough for the accents of a name, but not for a sentence in Chinese. */
+/** The most distinct non-ASCII characters in a pattern: enough for a name's accents, but not for a Chinese sentence. */
 export const maxNonAscii = 12;
 
 /**
@@ -26,24 +26,32 @@ export const isCheapPattern = (text: string): boolean =>
 /** Maximum length of a plan type. */
 const maxType = 64;
 
-/** Matches plans whose type begins with the text, in any case. Spaces around the text are typing. */
+/**
+ * Matches plans whose type begins with the text. Ignores leading and trailing spaces, and also case if `isCheapPattern`
+ * allows it.
+ */
 export function typeBeginsWith(text: string): Query {
   const value = text.trim();
   if (value === '' || [...value].length > maxType) return { match_none: {} };
   return { prefix: { planType: { value, case_insensitive: isCheapPattern(value) } } };
 }
 
-/** Matches documents of an organization, or all if it is undefined; for a filter. */
+/** Returns the filter clauses that restrict a search to an organization; none if `org` is undefined. */
 export const ofOrg = (org: string | undefined): Query[] => {
   return org === undefined ? [] : [{ term: { _org: org } }];
 };
 
-/** Matches an organization's documents that match all clauses. Lists do not find plans by benefits that they exclude. */
+/**
+ * Matches an organization's documents that match all clauses. Leaves out benefits that are not covered, so that a list
+ * does not find a plan by them.
+ */
 export const ofListed = (org: string | undefined, ...clauses: readonly Query[]): Query => ({
   bool: { filter: [...ofOrg(org), ...clauses], must_not: [{ term: { covered: false } }] },
 });
 
-/** Names have `&`, `+` or nothing in the place of these words, so they need not match. */
+/**
+ * Whether a word is "and" or "of". These need not match, because a name may have `&`, `+`, or nothing in their place.
+ */
 export const isConnective = (word: string): boolean => /^(?:and|of)$/i.test(word);
 
 /** Matches services, or plans by `planName`, whose name has all of the words. */
@@ -51,7 +59,7 @@ export function nameIs(words: string, field = 'name'): Query {
   return { match: { [field]: { query: words, operator: 'and' } } };
 }
 
-/** The same, but the last word may be incomplete. */
+/** Like `nameIs`, but the last word may be incomplete. */
 export function nameHas(text: string, field = 'name'): Query {
   const words = text.split(/\s+/u).filter((word) => /[\p{L}\p{N}]/u.test(word));
   const last = words.pop();

@@ -9,7 +9,7 @@ interface CountyFilter {
   readonly planYear: number | undefined;
   /** The last id of the page before. */
   readonly after: string | undefined;
-  /** The variants to tell from the others. */
+  /** The codes of the plan variants, such as `04`, for which the results have `isMarked` set. */
   readonly marked: readonly string[];
 }
 
@@ -19,7 +19,7 @@ interface CountyPlan {
   readonly isMarked: boolean;
 }
 
-/** Finds the plans that are sold anywhere in a county, by id. Throws like `readHits`. */
+/** Finds the plans that are sold anywhere in a county, sorted by ID. Throws like `readHits`. */
 export async function findCountyPlans(
   search: Search,
   { org, county, planYear, after, marked }: CountyFilter,
@@ -29,7 +29,7 @@ export async function findCountyPlans(
   const should = { terms: { attributes: marked.map((variant) => `variant:${variant}`), _name: 'marked' } };
   const { items, more } = await readHits(search, bounds, {
     index: search.names.plans,
-    // Next to a filter, `should` decides nothing.
+    // Next to a `filter`, `should` excludes no plan. It only shows in `matched_queries` which plans are marked.
     query: { bool: { filter, should } },
     sort: ['objectId'],
     ...(after !== undefined && { search_after: [after] }),
@@ -65,7 +65,7 @@ export async function countCountyPlans(
     stored_fields: '_none_',
   };
   const { aggregations } = await readHits(search, { ...bounds, limit: 0 }, request);
-  // The aggregation above.
+  // The cast states the result shape of the aggregation `years`.
   const years = aggregations?.['years'] as { buckets: { key: number; doc_count: number }[] } | undefined;
   if (years === undefined || years.buckets.length > maxYears) return undefined;
   return new Map(years.buckets.map(({ key, doc_count }) => [key, doc_count]));

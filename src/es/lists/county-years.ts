@@ -26,7 +26,7 @@ export async function findCountyYears(
     aggs: { counties: { filters: { filters }, aggs: { years } } },
   };
   const { aggregations } = await readHits(search, { ...bounds, limit: 0 }, request);
-  // The aggregation above.
+  // The cast states the result shape of the aggregation `counties`.
   const found = aggregations?.['counties'] as { buckets: Record<string, YearsAggregation> } | undefined;
   const sold = Object.entries(found?.buckets ?? {}).filter(([, bucket]) => bucket.doc_count > 0);
   return new Map(sold.map(([county, bucket]) => [county, bucket.years.buckets.map(({ key }) => key)]));

@@ -1,16 +1,21 @@
-/** Finds the words of a search box in a plan's own fields. */
+/** Finds the words of a search box in a plan's custom fields. */
 import type { Query } from '../client.ts';
 import { entriesPath, hasName, hasWords, toEntryField } from '../entries.ts';
 import { skipTimestamps } from '../timestamp-words.ts';
 import { anyOf, nameHas, nameIs } from './clauses.ts';
 
-/** What a list's text was before it was read as a phrase. It is empty if the text is searched as it is. */
+/**
+ * The original words of a search text, before `reading/` parsed it into filters. The object is empty if the text is
+ * searched without parsing.
+ */
 export interface CustomWords {
-  /** The text without its filler. The phrase has a state in place of `MN`, which a custom field may have as a word. */
+  /**
+   * The text without filler words. Parsing turns `MN` into a state filter, but a custom field may have it as a word.
+   */
   readonly typed?: string;
   /** Whether `typed` matches only as consecutive words of one value. "No HSA" must not find "no" and "HSA" apart. */
   readonly isLiteral?: boolean;
-  /** The typed words, by those that have replaced them, such as `telehealth` by `virtual`. */
+  /** Maps each normalized word to the word that was typed, such as `virtual` to `telehealth`. */
   readonly spellings?: ReadonlyMap<string, string>;
 }
 
@@ -35,7 +40,10 @@ function hasValueOr(text: string, byWords: Query): Query {
 /** Matches plans with a field that has all words of the text. */
 export const customIs = (text: string): Query => hasValueOr(text, nameIs(text, wordsField));
 
-/** The same, but the last word may be incomplete if it ends with three letters: `MI` is not Miller, and 41 not 4100. */
+/**
+ * Like `customIs`, but the last word may be incomplete if it ends with three letters. So `MI` does not find Miller, and
+ * 41 does not find 4100.
+ */
 export const customHas = (text: string): Query =>
   /\p{L}{3}$/u.test(text) ? hasValueOr(text, nameHas(text, wordsField)) : customIs(text);
 

@@ -5,13 +5,13 @@ import { splitWords } from '../words.ts';
 import { fold, isCheapPattern, nameHas, ofOrg } from './clauses.ts';
 import { readValues } from './facets.ts';
 
-/** Each function returns alternatives. */
+/** Each function returns clauses of which at least one must match. */
 export interface EarlierIndex {
   hasWord(word: string): Query[];
   hasId(id: string): Query[];
 }
 
-/** Several times as many as the country has. */
+/** The maximum number of insurers to read, which is several times as many as the US has. */
 const maxIssuers = 2_000;
 
 /** Returns undefined if the index is known to have the fields. Throws like `readHits`. */

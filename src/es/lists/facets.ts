@@ -1,4 +1,4 @@
-/** A facet counts each value as the filter of the same name would list it. */
+/** Counts facet values. Each count is the number of plans that the filter of the same name lists for that value. */
 import type { Query, Search } from '../client.ts';
 import { countEach, type Hits, type PageBounds } from '../pages.ts';
 import { hasLabel, type Label, listFiltersFor, toKey } from './labels.ts';
@@ -21,7 +21,7 @@ type Terms =
 
 /** Maximum number of values of a facet. */
 const maxValues = 50;
-/** More than there can be years, and than the country has insurers. */
+/** The most distinct values to read for a facet. It exceeds both the possible plan years and the insurers in the US. */
 export const maxSpellings = 1_100;
 
 /** Returns the aggregations that `readFacets` needs. */
@@ -43,7 +43,7 @@ export async function readFacets(
   for (const facet of facets) {
     const terms = aggregations?.[facet] as Terms;
     const values = uniteSpellings(facet, readValues(terms)).slice(0, maxValues);
-    // A rare spelling of a frequent value may be among those that were left out.
+    // If the aggregation left values out, count again, because they may include a rare spelling of a frequent value.
     found[facet] = terms?.sum_other_doc_count ? await recount(search, query, facet, values, bounds) : values;
   }
   return found;
@@ -51,7 +51,7 @@ export async function readFacets(
 
 const byCount = (a: FacetValue, b: FacetValue) => b.count - a.count;
 
-/** Names each value by its first spelling, which is the most frequent. */
+/** Adds up the spellings that a filter treats as one value, such as "HMO" and "hmo", under the most frequent one. */
 function uniteSpellings(facet: Facet, spellings: readonly FacetValue[]): FacetValue[] {
   const united = new Map<string, FacetValue>();
   for (const spelling of spellings) {

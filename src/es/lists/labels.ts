@@ -1,13 +1,19 @@
-/** Which values a filter on a label accepts. The index, lists from memory, and facets all follow this. */
+/**
+ * Decides which values match a filter on a label, which is a short text field such as `planType`. Index queries, lists
+ * that are filtered in memory, and facets all follow these rules.
+ */
 import { toMetal } from '../../plan/kind.ts';
 import type { Query } from '../client.ts';
 import { anyOf, isCheapPattern } from './clauses.ts';
 
-/** Fields of which a filter lists the accepted values. */
+/** The fields that are filtered by a list of accepted values. */
 export const labels = ['planType', 'state', 'market', 'metalLevel', 'issuer'] as const;
 export type Label = (typeof labels)[number];
 
-/** The maximum length of labels. Elasticsearch cannot ignore the case of a thousand letters. */
+/**
+ * The longest value that is matched case-insensitively, which is also the maximum length of a label. Elasticsearch
+ * cannot ignore the case of a thousand letters.
+ */
 const maxFolded = 255;
 
 export const ignoresCase = (value: string) => value.length <= maxFolded && isCheapPattern(value);
@@ -15,7 +21,10 @@ export const ignoresCase = (value: string) => value.length <= maxFolded && isChe
 const listAccepted = (field: string, wanted: string): string[] =>
   field === 'metalLevel' && toKey(wanted) === 'bronze' ? [wanted, 'Expanded Bronze'] : [wanted];
 
-/** Matches a value whatever the case of its letters from A to Z; that of a long attribute counts. */
+/**
+ * Matches a value, ignoring the case of A to Z. A value that fails `ignoresCase`, such as a long attribute, must match
+ * exactly.
+ */
 export function hasLabel(field: string, wanted: string): Query {
   const values = listAccepted(field, wanted);
   return anyOf(
@@ -26,7 +35,7 @@ export function hasLabel(field: string, wanted: string): Query {
 /** Returns a test that accepts the labels that `hasLabel` matches for any of these values. */
 export function toLabelTest(field: Label, wanted: readonly string[]): (label: string | undefined) => boolean {
   const keys = new Set(wanted.flatMap((value) => listAccepted(field, value)).map(toKey));
-  // Hundreds of plans have only a few labels between them.
+  // Cache the results, because hundreds of plans share only a few labels.
   const known = new Map<string, boolean>();
   return (label) => {
     if (label === undefined) return false;
@@ -36,7 +45,7 @@ export function toLabelTest(field: Label, wanted: readonly string[]): (label: st
   };
 }
 
-/** Returns the values of a filter that list a plan with this label. */
+/** Returns the filter values that match this label. "Expanded Bronze" is also matched by "Bronze". */
 export function listFiltersFor(field: string, label: string): string[] {
   const isExpanded = field === 'metalLevel' && toMetal(label) === 'bronze' && toKey(label) !== 'bronze';
   return isExpanded ? [label, 'Bronze'] : [label];

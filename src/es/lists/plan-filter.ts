@@ -25,7 +25,7 @@ import {
 
 /** A filter for plans. All given conditions must hold. */
 export interface PlanFilter extends ServiceFilter {
-  /** Any of these, up to `issuer`. */
+  /** For each property from here to `issuer`, a plan must have one of the listed values. */
   readonly planType?: readonly string[] | undefined;
   readonly objectId?: readonly string[] | undefined;
   readonly planYear?: readonly number[] | undefined;
@@ -39,20 +39,23 @@ export interface PlanFilter extends ServiceFilter {
   readonly custom?: readonly Query[] | undefined;
   /** Set if `q` also finds the words of custom fields. */
   readonly customWords?: CustomWords | undefined;
-  /** Takes the place of the list's order. */
+  /** A sort by a custom field, which replaces the list's order. */
   readonly customSort?: SortClause | undefined;
   /** Only the standard variant of each CMS plan, and all other plans. */
   readonly variant?: 'standard' | undefined;
   /** A day on which the plan is valid, as yyyy-MM-dd. */
   readonly validOn?: string | undefined;
-  /** The ids of the plans that are sold at the caller's place, and of those among them that cost no more than wanted. */
+  /**
+   * Both are lists of plan IDs. `county` has the plans that are sold where the caller lives, and `premiumMax` has those
+   * among them whose premium is within the caller's limit.
+   */
   readonly county?: readonly string[] | undefined;
   readonly premiumMax?: readonly string[] | undefined;
   /** Words of the plan or of a service's name, the plan's id, or the beginning of its type. */
   readonly q?: string | undefined;
-  /** What a text was read as. It spells insurers as the index does. */
+  /** The filters that were parsed from the search text. Its insurers are spelled exactly as in the index. */
   readonly phrase?: Omit<PlanFilter, 'org'> | undefined;
-  /** These apply to the plan's own cost shares. */
+  /** These bounds apply to the plan's own cost shares. */
   readonly copayMin?: number | undefined;
   readonly copayMax?: number | undefined;
   readonly deductibleMin?: number | undefined;
@@ -91,7 +94,7 @@ export function planClauses(filter: PlanFilter & ServiceKind, earlier?: EarlierI
     ...joined('planserviceCostShare', selectedShares(filter)),
   ];
   const benefit = child('benefit', selectedBenefit(filter));
-  // Services of the older form have no codes.
+  // Only benefits have codes, so a code is not looked for in `linkedPlanServices`.
   const service = filter.isServiceCode ? benefit : anyOf([child('linkedPlanService', linked), benefit]);
   return [
     // One clause, so that Elasticsearch caches it.
@@ -127,7 +130,10 @@ export function planClauses(filter: PlanFilter & ServiceKind, earlier?: EarlierI
   ];
 }
 
-/** BCBS stands for dozens of insurers, and ignoring the case of each would make the search a slow one. */
+/**
+ * Returns the clauses for a parsed search text. Insurers are matched exactly, because "BCBS" stands for dozens of them,
+ * and ignoring the case of each would make the search slow.
+ */
 const phraseClauses = ({ issuer, attribute = [], ...others }: PlanFilter): Query[] => [
   ...planClauses(others),
   // "Silver 87 or 94" asks for either variant.

@@ -7,10 +7,15 @@ import type { EarlierIndex } from './earlier-index.ts';
 /** Maximum length of an id. */
 const maxId = 128;
 
-/** Each way to join words costs a clause, so later words match only on their own. */
+/**
+ * Only this many words are also tried joined with their neighbors, as in "bluecross". Each combination costs a clause.
+ */
 const maxJoiningWords = 32;
 const maxJoinedLetters = 64;
-/** Each word costs a search in nested documents. A longer text is still found if one custom field has all of it. */
+/**
+ * The most words that are looked for separately in custom fields, because each costs a nested query. A longer text is
+ * still found if one custom field has all of it.
+ */
 const maxCustomWords = 12;
 
 /** A word from a search box, with the clause that matches the plans that have it. */
@@ -19,13 +24,15 @@ export interface WantedWord {
   readonly inPlan: Query;
 }
 
-/** Matches plans by a text from a search box: each of its words begins one of the plan's, or all is an id. */
+/**
+ * Matches plans by a text from a search box. Either each word begins a word of the plan, or the whole text is an ID.
+ */
 export function planHas(text: string, earlier: EarlierIndex | undefined, custom?: CustomWords): Query {
   const words = listWantedWords(text, earlier, custom).map(({ inPlan }) => inPlan);
   const id = text.trim();
   return anyOf([
     words.length === 0 ? { match_none: {} } : { bool: { filter: words } },
-    // A value such as 4.5 is not split into words.
+    // Also try the whole text, because a custom value such as 4.5 is not split into words.
     ...(custom === undefined ? [] : [customHas(id)]),
     ...(id === '' || id.length > maxId ? [] : [...hasId(id), ...(earlier?.hasId(id) ?? [])]),
   ]);
@@ -64,10 +71,10 @@ export function listWantedWords(
   return words.every(isConnective) ? wanted : wanted.filter(({ word }) => !isConnective(word));
 }
 
-/** These have the singular of each word, too. */
+/** Unlike `words`, these fields also index the singular of each word. */
 const nameFields = ['planName', 'issuer.text'];
 
-/** Two letters are the beginning only of a name: `MI` is not Missouri. */
+/** A word of one or two letters matches as a prefix only in `nameFields`, so that `MI` does not find Missouri. */
 const isShort = (word: string) => /^[a-z]{1,2}$/i.test(word);
 
 function hasWord(word: string): Query[] {
@@ -77,8 +84,9 @@ function hasWord(word: string): Query[] {
 }
 
 /**
- * Returns a word together with those before it, which a plan may have as one. The first of them needs no such help,
- * because it is a beginning, unless it is short.
+ * Returns the sequences that end with the word at `at`, and that a plan may spell as one word, such as "blue cross" for
+ * "cross". "Blue" needs none, because it matches "bluecross" as a prefix. A short word does not, so it is also joined
+ * with the next word.
  */
 function listRuns(words: readonly string[], at: number): string[][] {
   if (at >= maxJoiningWords) return [];
@@ -92,12 +100,12 @@ function listRuns(words: readonly string[], at: number): string[][] {
 function hasJoined(run: readonly string[]): Query[] {
   const joined = run.join('');
   const asWord = { match_bool_prefix: { words: { query: joined, operator: 'and' as const } } };
-  // "Gold 3 $0" is not Gold 3000.
+  // Numbers are not joined, so that "Gold 3 $0" does not find Gold 3000.
   const joinsNumbers = /\d \d/.test(run.join(' '));
   return [...(joinsNumbers ? [] : [asWord]), ...(beginsHiosId(joined) ? [{ prefix: { ids: joined } }] : [])];
 }
 
-/** The id of an imported plan goes on with the year. */
+/** Matches a whole ID, also if a colon follows it, because an imported plan's ID continues with `:` and its year. */
 export function hasWholeId(text: string): Query {
   const id = text.trim();
   return id.length > maxId
@@ -105,14 +113,14 @@ export function hasWholeId(text: string): Query {
     : anyOf([{ term: { ids: id } }, { prefix: { ids: `${id}:` } }]);
 }
 
-/** The id of a CMS plan goes on with a variant. */
+/** Like `hasWholeId`, but a hyphen may follow, too, because a CMS plan's ID continues with a variant such as `-01`. */
 const hasId = (id: string): Query[] => [hasWholeId(id), { prefix: { ids: `${id}-` } }];
 
 export const hasWholeName = (text: string): Query => ({ term: { 'planName.sort': text.trim() } });
 
 /**
- * Scores each plan by the best way in which it has a text. The scores are constants: statistics of the index would reveal
- * other organizations' plans, and move cursors.
+ * Scores each plan by the best way in which it has a text. The scores are constants: statistics of the index would
+ * reveal other organizations' plans, and change the scores that cursors hold.
  */
 export function scoreByText(text: string): Query {
   const words = splitWords(text)

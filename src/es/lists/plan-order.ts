@@ -29,7 +29,7 @@ export function toOrder(order: PlanOrder, filter: PlanFilter): Order {
     case 'objectId':
       return { sort: [{ objectId: 'asc' }] };
     case 'relevance':
-      // A phrase may consist only of filters.
+      // `q` is absent if the whole search text was parsed into filters.
       return {
         score: scoreByText(filter.q ?? ''),
         sort: [{ _score: { order: 'desc' } }, { objectId: 'asc' }],
@@ -52,7 +52,9 @@ export function toOrder(order: PlanOrder, filter: PlanFilter): Order {
   }
 }
 
-/** Returns the price of a plan itself by which it was sorted, from its sort values; empty if it has none. */
+/**
+ * Reads the deductible or out-of-pocket limit by which a plan was sorted from its sort values; empty if it has none.
+ */
 export function readPrice(
   order: PlanOrder,
   [value]: readonly unknown[] = [],
@@ -63,9 +65,14 @@ export function readPrice(
   return { [key]: value < 2 * free ? 0 : value };
 }
 
-/** Beyond all amounts, and still a score that Elasticsearch can represent. */
+/**
+ * The score of a missing amount in ascending order. It exceeds all amounts, and Elasticsearch can still represent it.
+ */
 const beyondAll = 1e30;
-/** The score of the amount 0, which is more than none. Added to any other amount, it is rounded away. */
+/**
+ * The score of the amount 0. It ranks above a missing amount, which scores 0 in descending order. Added to any other
+ * amount, it is rounded away.
+ */
 const free = 1e-30;
 
 /** Makes an amount the score of the documents that match the clauses. */
@@ -88,7 +95,7 @@ function child(type: string, query: Query, mode: 'min' | 'max' = 'max'): Query {
   return hasChild(type, query, { score_mode: mode });
 }
 
-/** The copay of the service that the filter selects, in either form. */
+/** Scores a plan by the copay of the service that the filter selects, in `benefits` or in `linkedPlanServices`. */
 function serviceCopay(filter: PlanFilter, isDescending: boolean): Query {
   const own = ofOrg(filter.org);
   const shares = [...own, ...selectedShares(filter)];

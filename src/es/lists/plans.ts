@@ -19,10 +19,10 @@ export interface PlanSummary extends ServicePrice {
   readonly planYear?: number;
   readonly state?: string;
   readonly metalLevel?: string;
-  /** If the list is sorted by it. */
+  /** Each of these two amounts is present if the list is sorted by it. */
   readonly deductible?: number;
   readonly outOfPocketLimit?: number;
-  /** What the plan costs the people who ask, in dollars. */
+  /** What the plan costs the household in the request, in dollars. */
   readonly premium?: number;
   readonly yearWithoutCare?: number;
   readonly yearWithDiabetes?: number;
@@ -57,7 +57,7 @@ export interface FoundPlans {
   readonly counted: Counted;
 }
 
-/** Only a text is searched differently in an earlier index. */
+/** Calls `readEarlierIndex` only if the filter has `q`, because no other condition differs in an index of 1.0.0. */
 const readIndexFor = async (search: Search, { q, org }: PlanFilter, bounds: PageBounds) =>
   q === undefined ? undefined : await readEarlierIndex(search, org, bounds);
 
@@ -95,7 +95,7 @@ export async function findPlans(
   });
   return {
     items: plans,
-    // Strings, numbers and null, by the fields of the sort.
+    // The cast is safe, because the sort fields yield only strings, numbers, and null.
     end: more ? (items.at(-1)?.sort as PlanPlace | undefined) : undefined,
     counted: await readCounts(search, request.query, counts, hits, bounds),
   };
@@ -109,7 +109,8 @@ export async function findPlanIds(
   counts: Counts,
 ): Promise<{ readonly ids: readonly string[]; readonly counted: Counted }> {
   const filter = await withServiceKind(search, given, bounds);
-  // Hits would each run the inner searches of `q`. `map` avoids numbering all ids of the index after each refresh.
+  // An aggregation collects the IDs, because each hit would also fetch the inner hits of `q`. The hint `map` avoids
+  // building global ordinals for all IDs of the index after each refresh.
   const ids = {
     terms: { field: 'objectId', size: Math.max(bounds.limit, 1), execution_hint: 'map' as const },
   };

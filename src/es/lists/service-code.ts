@@ -5,8 +5,9 @@ import type { PlanFilter } from './plan-filter.ts';
 import type { ServiceKind } from './service-filter.ts';
 
 /**
- * Sets `isServiceCode` if no object has the filter's `service` as its ID. IDs have no tokens, and this small search
- * costs much less than the joins that would look for one. Throws like `readHits`.
+ * Sets `isServiceCode` if no object has the filter's `service` as its ID. IDs have no join tokens (see
+ * `joins/tokens.ts`), and this small search costs much less than the joins that would look for one. Throws like
+ * `readHits`.
  */
 export async function withServiceKind(
   search: Search,

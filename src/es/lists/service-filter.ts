@@ -8,7 +8,7 @@ export interface ServiceFilter {
   readonly service?: string | undefined;
   /** Words in the name of a service that the plan covers. */
   readonly serviceName?: string | undefined;
-  /** These apply to the cost shares of one service. */
+  /** These bounds apply to the cost shares of one service. */
   readonly serviceCopayMin?: number | undefined;
   readonly serviceCopayMax?: number | undefined;
   readonly serviceDeductibleMin?: number | undefined;
@@ -25,7 +25,7 @@ export interface ServiceKind {
  * as in `generic-drugs`. A `medical-service-drug` is given by a doctor, and paid like the visit.
  */
 const drugCode = /^(.*-)?drugs(-.*)?$/s;
-/** Lucene needs no anchors. */
+/** `drugCode` as a query, without `^` and `$`, because Lucene always matches the whole value. */
 export const isDrug: Query = { regexp: { code: drugCode.source.slice(1, -1) } };
 
 /** Whether the filter has conditions on a service. */
@@ -55,8 +55,9 @@ function benefitIdentity({ service, isServiceCode }: ServiceFilter & ServiceKind
 }
 
 /**
- * Returns the conditions on the deductible of a benefit: 0 if none applies, otherwise that of the plan. A source that
- * does not say whether it applies must not make a service look cheaper, so then it does.
+ * Returns the conditions on the deductible of a benefit: 0 if none applies, otherwise that of the plan. If a benefit
+ * does not say whether the deductible applies, it is assumed to apply, so that the service does not look cheaper than
+ * it is.
  */
 function benefitDeductible({
   org,
@@ -86,7 +87,7 @@ function benefitDeductible({
   return [anyOf([{ bool: { filter: [applies], must_not: [none] } }, ...(isFree ? [none] : [])])];
 }
 
-/** Returns the conditions on a service of the older form that `service` and `serviceName` set. */
+/** Returns the conditions that `service` and `serviceName` set on a service in `linkedPlanServices`. */
 export function selectedService({ service, serviceName }: ServiceFilter): Query[] {
   return [
     ...(service === undefined ? [] : [{ term: { objectId: service } }]),
@@ -94,7 +95,7 @@ export function selectedService({ service, serviceName }: ServiceFilter): Query[
   ];
 }
 
-/** Returns the conditions on the cost shares of such a service. */
+/** Returns the conditions on the cost shares of a service in `linkedPlanServices`. */
 export function selectedShares(filter: ServiceFilter): Query[] {
   return [
     ...range('copay', filter.serviceCopayMin, filter.serviceCopayMax),

@@ -11,7 +11,7 @@ export interface ServicePrice {
   readonly deductibleApplies?: 'no' | 'first' | 'also';
 }
 
-/** A benefit, or the cost share of a service of the older form, which has a deductible of its own. */
+/** A benefit, or the cost share of a service in `linkedPlanServices`, which has a deductible of its own. */
 interface Priced extends Omit<ServicePrice, 'serviceCopay'> {
   readonly planId: string;
   readonly copay?: number;
@@ -44,7 +44,7 @@ export async function readServicePrices(
     index: search.names.plans,
     query: { bool: { filter: [{ terms: { planId: [...planIds] } }, ...own, selected] } },
     sort: [{ copay: { order: isDescending ? 'desc' : 'asc' } }, { objectId: 'asc' }],
-    // The first of each plan.
+    // Keep only the first hit of each plan.
     collapse: { field: 'planId' },
     _source: ['planId', 'copay', 'coinsurance', 'deductibleApplies', 'deductible'],
   });

@@ -4,7 +4,7 @@ import { toState } from '../../plan/states.ts';
 import { maxJoined, splitWords } from '../words.ts';
 import { fold } from './clauses.ts';
 
-/** Returns the words that may be corrected. Numbers, IDs such as `LHT-100`, and states mean what they say. */
+/** Returns the words that may be corrected. Numbers, IDs such as `LHT-100`, and states are never corrected. */
 export const listCorrectable = (text: string): string[] =>
   text
     .split(/\s+/)
@@ -14,11 +14,12 @@ export const listCorrectable = (text: string): string[] =>
 
 const hasDigit = (text: string) => /\p{N}/u.test(text);
 
-/** As Elasticsearch's `AUTO`. */
+/** The number of typos to tolerate in a word, as with Elasticsearch's `fuzziness: AUTO`. */
 export const maxTypos = (word: string): number => (word.length < 6 ? 1 : 2);
 
 /**
- * Replaces the mistyped words of a text by those of the candidate that comes closest. Returns undefined if none has all.
+ * Replaces the mistyped words of a text by those of the candidate that comes closest. Returns undefined if no candidate
+ * has a similar word for each of them.
  *
  * @param candidates the names of each plan or service
  */
@@ -61,12 +62,15 @@ function listRuns(name: string): string[][] {
     .filter((run) => !run.some(hasDigit));
 }
 
-/** Fewer typos come first, then fewer words, and then the more similar length. */
+/**
+ * Returns how far a typed word is from consecutive words of a name. Typos weigh most, then the number of words, and
+ * then the difference in length.
+ */
 function measure(typed: string, run: readonly string[]): number {
   const joined = run.join('');
   const most = maxTypos(typed);
   const difference = Math.abs(joined.length - typed.length);
-  // EPO is no typo for PPO.
+  // Never correct to a word of three letters or fewer: EPO is no typo for PPO.
   if (joined.length <= 3 || difference > most) return Infinity;
   return 100 * countTypos(typed, joined, most) + 10 * run.length + difference;
 }

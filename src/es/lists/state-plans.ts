@@ -6,7 +6,7 @@ import { anyOf, ofOrg } from './clauses.ts';
 interface StateFilter {
   readonly org: string | undefined;
   readonly state: string;
-  /** The first two digits of the state's counties. */
+  /** The state's two-digit FIPS code, with which the codes of its counties begin. */
   readonly fips: string;
   readonly planYear: number;
   /** Plans that state one of these variants are left out. */

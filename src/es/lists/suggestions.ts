@@ -28,7 +28,7 @@ interface Buckets {
 }
 
 interface Bounds extends Searcher {
-  /** Maximum number of each kind. */
+  /** Maximum number of suggestions of each kind. */
   readonly size: number;
   readonly timeoutMs: number;
 }
@@ -77,7 +77,7 @@ export async function findMeant(
 ): Promise<Meant> {
   const { size } = bounds;
   const aggs = {
-    // The same service has several names, and one of the older form has no code.
+    // Group by code, because one service can have several names. Services in `linkedPlanServices` have no code.
     services: {
       terms: { field: 'code', missing: '', size },
       aggs: { names: { terms: { field: 'name.keyword', size } } },
@@ -86,7 +86,7 @@ export async function findMeant(
   };
   const words = spoken.get(text.trim().toLowerCase());
   const named = planHas(text, await readEarlierIndex(search, org, bounds));
-  // Services have the id of their plan, too.
+  // Match only plans, because the documents of services have their plan's ID, too.
   const plans = { bool: { filter: [{ term: { relation: 'plan' } }, named] } };
   const clauses = words === undefined ? [nameHas(text), plans] : [nameIs(words)];
   const { services, planNames } = await countValues(search, clauses, org, aggs, bounds);
@@ -115,7 +115,7 @@ async function countValues<Name extends string>(
     throw new Failure('unavailable', 'Part of the search index is unreachable. Retry later.', {
       retryAfterS: 1,
     });
-  // These are aggregations of terms.
+  // The cast is safe, because all callers pass `terms` aggregations.
   return aggregations as { readonly [Key in Name]?: Buckets };
 }
 

@@ -1,4 +1,7 @@
-/** A list cannot exclude a value, so a negation or a bound becomes a filter for the values that it leaves. */
+/**
+ * A list's filters cannot exclude a value. So a negation or a bound in a search text, such as "not gold", becomes a
+ * filter for all remaining values.
+ */
 import { maxSpellings } from '../lists/facets.ts';
 import { toLabelTest } from '../lists/labels.ts';
 import {
@@ -9,14 +12,16 @@ import {
   type Vocabulary,
 } from './phrase.ts';
 
-/** `maxItems` in `PhraseConditions`, to which released clients hold an answer. Only insurers may be more. */
+/**
+ * The contract's `maxItems` in `PhraseConditions`, which released clients enforce. Only `issuer` may have more values.
+ */
 const maxValues = 32;
 
-/** Whether a meaning has more values than a reading can state. */
+/** Whether a parsed phrase has more than the 32 filter values that a response can list. */
 export const hasTooManyValues = (meaning: Meaning): boolean =>
   listedFilters.some((name) => name !== 'issuer' && (readValues(meaning, name)?.length ?? 0) > maxValues);
 
-/** Returns the values that a meaning asks for or allows; undefined if it is not about this filter. */
+/** Returns the values that a parsed phrase asks for or allows; undefined if it is not about this filter. */
 export const readValues = ({ filter, allowed }: Meaning, name: ListedFilter): readonly string[] | undefined =>
   allowed?.[name] ?? filter?.conditions[name]?.map(String);
 
@@ -34,11 +39,11 @@ export function listOthers(
   if (all.length >= maxSpellings) return undefined;
   const isExcluded = toTest(name, excluded);
   const others = all.filter((value) => !isExcluded(value));
-  // A filter for Bronze would bring Expanded Bronze back.
+  // Give up if a remaining value also matches an excluded one, as a filter for Bronze matches Expanded Bronze.
   return all.filter(isExcluded).some(toTest(name, others)) ? undefined : others;
 }
 
-/** Narrows conditions to the values that all meanings allow. That may leave a filter without any. */
+/** Narrows conditions to the values that every negation and bound allows. That may leave a filter without any value. */
 export function applyAllowed(conditions: Conditions, meanings: readonly Meaning[]): Conditions {
   const narrowed: Record<string, unknown> = { ...conditions };
   for (const name of listedFilters) {

@@ -14,9 +14,9 @@ const not = '(?:no|not|nothing|never|not to|does not|doesnt)';
 const atMost = `<=|(?:at or )?(?:${below})(?: or equal to)?|${not} (?:${above})|up ?to|at most|capped at|max|maximum`;
 const atLeast = `>=|(?:at or )?(?:${above})(?: or equal to)?|${not} (?:${below})|at least|starting at|min|minimum`;
 const orLess = '(?:or|and) (?:less|lower|under|below)|(?:max|maximum|at most|tops)$';
-/** Also a plus sign. */
+/** `\x2b` is a plus sign, as in "5000+". `matchRuns` rejects patterns with a literal one. */
 const orMore = String.raw`(?:or|and) (?:more|higher|over|above|greater|up(?! to))|(?:min|minimum|at least)$|\x2b`;
-/** In "500 or over 5000", the word belongs to the second amount. */
+/** In "500 or over 5000", "or over" belongs to the second amount. */
 const nextBound = ` (?:or|and) (?:${below}|${above}) ${amount}(?!\\S)`;
 const tail = `(?:(?!${nextBound}) (?:${orLess}|${orMore}))?`;
 const bounded = `(?:${atMost}|${atLeast}) ${amount}`;
@@ -31,11 +31,11 @@ const pattern = [
   '(?:no|without|without a) deductible',
 ].join('|');
 
-/** Whether an amount without a subject may be a premium, for which a list would need an age. */
+/** Whether the text mentions prices. A bare amount may then be a premium, which cannot be filtered without an age. */
 export const speaksOfPrices = (keys: readonly string[]): boolean =>
   matchRuns(keys, '(?:premium|price|cost|rate)s?|month|monthly|mo|budget').length > 0;
 
-/** Few monthly premiums are higher. */
+/** A bare amount above this counts as a deductible, because few monthly premiums are higher. */
 const maxPremium = 999;
 
 export function findAmounts(keys: readonly string[]): Meaning[] {
@@ -48,7 +48,10 @@ export function findAmounts(keys: readonly string[]): Meaning[] {
   return [...matchRuns(keys, pattern), ...large].map(readAmount);
 }
 
-/** Bounds are inclusive, as those of lists are. An amount without a subject is a deductible. */
+/**
+ * Turns words such as "under 5000" into a filter. Bounds are inclusive, like all bounds of lists. The amount is a
+ * deductible unless the words name the out-of-pocket maximum.
+ */
 export function readAmount(run: Run): Meaning {
   const [ofLimit] = matchRuns(run.keys, limit);
   // The "max" of "max out of pocket" is no bound.

@@ -1,8 +1,8 @@
-/** The words that people put around the facts of a plan. */
+/** Word lists for parsing a search text: filler words, negations, and abbreviations. */
 
 const toSet = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/));
 
-/** These never tell plans apart, although some names have them. */
+/** Stop words, which never tell plans apart, although some names have them. */
 export const emptyWords =
   toSet(`+ a about all an and any anything are area around at available be both buy by called can
   carrier carriers client clients companies company compare could county cover coverage covered covering covers
@@ -13,7 +13,7 @@ export const emptyWords =
   something state thanks that the their there through to type up us versus via vs w want wants we what where which who
   with would year you your zip zipcode con del en para planes salud seguro`);
 
-/** These say nothing either, except in a name such as Health Plus. */
+/** Words that are ignored unless they are part of a name, such as "health" in Health Plus. */
 export const weakWords =
   toSet(`aca affordable benefits best budget cheap cheaper cheapest cost costs current details
   exchange families family good health healthcare individual individuals inexpensive marketplace medical my network new
@@ -24,7 +24,7 @@ export const isFiller = (key: string): boolean => emptyWords.has(key) || weakWor
 /** Before these words, "but" only means "and". */
 export const afterJoiningBut = String.raw` (?:no|non|not|nothing|without|under|over|below|above|before|after|at|with|only)(?!\S)`;
 
-/** Wishes for which lists have no filter. */
+/** Phrases that are ignored, such as "low cost," because lists have no filter for them. */
 export const emptyPhrases = [
   '(?:health|health care|medical) (?:insurance|plans?|coverage|options)',
   '(?:low|lower|lowest|small) (?:cost|priced?|premiums?|deductible|out of pocket)',
@@ -33,7 +33,7 @@ export const emptyPhrases = [
   'zip code|how many|affordable care act|healthcare gov',
 ].join('|');
 
-/** These only look like facts: another deductible, and an ID with spaces. */
+/** Phrases that look like filters, but are searched for as text: other kinds of deductible, and an ID with spaces. */
 export const literalPhrases = String.raw`(?:family|drug|rx|dental) deductible|\d{5} [a-z]{2} 0\d{0,8}`;
 
 export const negations =

@@ -43,15 +43,18 @@ const facts: readonly Fact[] = [
   [reduction(94), 'attribute', 'variant:06', 'Silver 94'],
 ];
 
-/** These hold for a plan that states nothing else. */
+/** Values that are assumed for a plan that states nothing else. If no plan states them, they become no filter. */
 const assumed = ['Individual', 'variant:01'];
 
 export const factAttributes = facts.flatMap(([, filter, value]) => (filter === 'attribute' ? [value] : []));
 
-/** 2000 and 2050 are deductibles. */
+/** Matches the years 2010 to 2049. Numbers such as 2000 and 2050 are read as deductibles. */
 export const year = String.raw`20[1-4]\d`;
 
-/** A fact that no plan states, but that names have, is left to be found in the names. */
+/**
+ * Finds the words that stand for a filter value, such as "gold." If no plan has that value, but names have the words,
+ * they become no filter, so that they are searched for in names.
+ */
 export function findFacts(
   words: readonly Word[],
   { known, values }: Vocabulary,
@@ -79,7 +82,10 @@ export function findFacts(
   ];
 }
 
-/** `in`, `or`, `me`, and `id` are states only at the end, or if their capitals stand out. A co-op is none. */
+/**
+ * Whether a match is an ordinary word rather than a state's code. `in`, `or`, `me`, and `id` are states only at the
+ * end, or if their capitals stand out. The "co" of "co-op" and "co-pay" is not Colorado.
+ */
 function isOrdinary(words: readonly Word[], { start, end, keys }: Run): boolean {
   if (keys[0] === 'co' && /^(?:op|pay)$/.test(words[end]?.key ?? '')) return true;
   if (!emptyWords.has(keys.join(' '))) return false;

@@ -15,13 +15,16 @@ import {
 
 const maxNameWords = 12;
 
-/** Where no plan is theirs, these insurers would be taken for towns, or for the beginnings of other words. */
+/**
+ * Insurers that are recognized even if the caller has none of their plans. Otherwise, their names would be taken for
+ * towns, or for the beginnings of other words.
+ */
 const mistakable = [
   'anthem|banner|fallon|imperial|independence|kaiser|medica|molina|oscar|paramount|providence|sanford',
   'health (?:alliance|first|net|partners)|(?:bright|buckeye|first|magnolia|select|superior) health|care (?:first|source)|well care',
 ].join('|');
 
-/** @param isTelling whether the word at a position is neither a fact nor filler */
+/** @param isTelling whether the word at a position is neither a filter value, such as "gold," nor a filler word */
 export function findInsurers(
   words: readonly Word[],
   { known, nearest, values }: Vocabulary,
@@ -33,7 +36,7 @@ export function findInsurers(
   const listNamed = (run: readonly string[]) => insurers.filter(({ parts }) => hasRun(parts, run));
   const listMeant = ({ start, keys: run }: Run) => {
     const joined = run.join('');
-    // "Heron Health plans" may also be those of Heron of Ohio.
+    // Drop trailing filler words, so that "Heron Health plans" also finds the insurer Heron of Ohio.
     if (insurers.some(({ mentions }) => mentions.has(joined)))
       return listNamed(run.slice(0, run.findLastIndex((key) => !isFiller(key)) + 1));
     const areLetters =

@@ -14,7 +14,7 @@ import {
 /**
  * Finds whole names of plans, and two words that a name has as one.
  *
- * @param issuers those that the text names, if any
+ * @param issuers the insurers that the text names, if any
  */
 export function findNames(
   keys: readonly string[],
@@ -44,7 +44,7 @@ export function readSingleWords(
   const names = nearest.map(({ planName }) => toParts(planName));
   const beginsPair = (at: number) => names.some((parts) => hasRun(parts, keys.slice(at, at + 2)));
   const isDropped = ({ key, typed }: Word, at: number) => {
-    // An unknown county must not be corrected to a plan's name.
+    // Keep "county" after an unrecognized word, so that an unknown county is not corrected to a plan's name as a typo.
     if (key === 'county') return !isTelling(at - 1);
     if (!weakWords.has(key)) return emptyWords.has(key);
     if (words.length === 1) return !known.has(typed);
@@ -52,7 +52,8 @@ export function readSingleWords(
   };
   const toName = ({ typed }: Word) => {
     const usual = abbreviations.get(typed.toLowerCase()) ?? typed;
-    // "Standard" also finds Standardized, but not Std.
+    // Keep a typed spelling that names have, unless the usual one finds it as a prefix: "standard" finds Standardized,
+    // but not Std.
     return known.has(typed) && !typed.toLowerCase().startsWith(usual) ? typed : usual;
   };
   return words.map((word, at) => ({

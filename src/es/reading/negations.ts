@@ -14,14 +14,14 @@ import {
   type Word,
 } from './phrase.ts';
 
-/** These may stand between a negation and what it negates. "Only" and "just" may not. */
+/** These words may stand between a negation and what it negates. "Only" and "just" may not. */
 const linkingWords =
   /^(?:an?|any|be|by|for|from|in|includ(?:e|ing)|need|of|offered|on|show|sold|the|want|with)$/;
 
 /** A sign and "non" apply only to the word that they are attached to. */
 const isPrefix = (word: Word | undefined): boolean => /^(?:non$|\P{L})/iu.test(word?.typed ?? '');
 
-/** Leaves out a negation if its reach is unclear, or if no filter can express it. */
+/** Finds negated filters. Skips a negation if it is unclear which words it covers, or if no filter can express it. */
 export function findNegations(
   text: string,
   words: readonly Word[],

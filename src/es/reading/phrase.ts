@@ -1,4 +1,4 @@
-/** A text from a search box as words, and what runs of them can mean. */
+/** Splits a search text into words, and defines what a run (a sequence of consecutive words) can mean. */
 
 import { thousandsComma } from '../commas.ts';
 import { fold } from '../lists/clauses.ts';
@@ -6,7 +6,7 @@ import { labels } from '../lists/labels.ts';
 import { abbreviations } from './everyday-words.ts';
 
 export interface Word {
-  /** In lowercase, without accents and commas, and spelled out. */
+  /** The normalized word: in lowercase, without accents and commas, and with an abbreviation spelled out. */
   readonly key: string;
   readonly typed: string;
   /** Its position in the text. */
@@ -42,7 +42,7 @@ export interface Run {
   readonly keys: readonly string[];
 }
 
-/** A run is a filter, or a name to search for. If it is neither, it is ignored. */
+/** One interpretation of a run: a filter, or a name to search for. If it is neither, the words are ignored. */
 export interface Meaning extends Run {
   readonly filter?: { readonly label: string; readonly conditions: Conditions };
   readonly name?: string;
@@ -59,7 +59,7 @@ export interface Vocabulary {
   /** If custom fields are searched, too: whether one has the whole text, and the typed words that any has. */
   readonly isCustomValue?: boolean;
   readonly inCustom?: ReadonlySet<string>;
-  /** Those of `listPairs` that are in the name of a service, such as `non preferred`. */
+  /** The word pairs from `listPairs` that are in the name of a service, such as `non preferred`. */
   readonly knownPairs?: ReadonlySet<string>;
   /** Names of services that may complete one of `listPossibleBeginnings`, such as `non pref`. */
   readonly serviceNames?: readonly string[];
@@ -69,19 +69,19 @@ export interface Vocabulary {
   readonly values: Readonly<Record<string, readonly string[]>>;
 }
 
-/** Longer texts are searched as they are. */
+/** The most words that are parsed. A longer text is searched as it is. */
 export const maxWords = 32;
 
 const word =
   /w\/o\b|<>|=[<>]|(?<!-)[<>]=?|[≤≦⩽≥≧⩾＜＞]|(?<=00|\dk)\+$|\$?[\p{L}\p{N}](?:[\p{L}\p{M}\p{N}]|['’](?=\p{L})|(?<=\d)\.(?=\d))*/giu;
 
-/** Such as `LHT-100` or `example.com:gold:2026`, but not `deductible:500`. */
+/** Whether a word looks like an ID, such as `LHT-100` or `example.com:gold:2026`, but not `deductible:500`. */
 const isId = (part: string) => /^(?!ded|year)(?:[a-z]|\d{5}[a-z])/i.test(part) && /[-:_]\d/.test(part);
 
 export function toWords(text: string): Word[] {
   return [...text.matchAll(/\S+/g)].flatMap(({ 0: part, index }) => {
     if (isId(part)) return [toWord(part, index)];
-    // A comma between thousands continues a word, as a digit in its place does.
+    // Thousands separators are masked as digits, so that "2,500" stays one word and all positions stay the same.
     const found = part.replaceAll(thousandsComma, '0').matchAll(word);
     return Array.from(found, ({ 0: { length }, index: at }) =>
       toWord(part.slice(at, at + length), index + at),
@@ -106,7 +106,7 @@ export function quoteRun(
 
 export const toKeys = (name: string): string[] => toWords(name).map(({ key }) => key);
 
-/** The same, but `BlueCross` is two words. */
+/** Like `toKeys`, but `BlueCross` is two words. */
 export const toParts = (name: string): string[] => toKeys(name.replaceAll(/(?<=\p{Ll})(?=\p{Lu})/gu, ' '));
 
 export function listRuns(keys: readonly string[], maxLength: number): Run[] {
@@ -129,7 +129,9 @@ export function hasRun(parts: readonly string[], keys: readonly string[]): boole
 
 const compiled = new Map<string, RegExp>();
 
-/** Patterns are constants. Without unbounded repetition, they take linear time. */
+/**
+ * Compiles and caches a pattern, which must be a constant. Rejects unbounded repetition, so matching takes linear time.
+ */
 function compile(pattern: string): RegExp {
   if (/[*+]|,\}/.test(pattern)) throw new Error(`The pattern ${pattern} repeats without a bound.`);
   const expression = compiled.get(pattern) ?? new RegExp(`(?<!\\S)(?:${pattern})(?!\\S)`, 'g');

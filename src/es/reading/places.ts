@@ -1,4 +1,7 @@
-/** Counties, cities, and ZIP codes in a text. Nearly every word is a town somewhere, so most need a sign of being one. */
+/**
+ * Counties, cities, and ZIP codes in a text. Nearly every word is a town somewhere, so most count as a place only with
+ * a hint, such as a preceding "in".
+ */
 import { hasRun, listRuns, type Meaning, type Run, toParts, type Vocabulary, type Word } from './phrase.ts';
 
 export interface NamedCounty {
@@ -16,12 +19,15 @@ export interface NamedCounty {
 export type FindCounties = (words: readonly string[]) => readonly NamedCounty[];
 
 const maxNameWords = 5;
-/** Houston means the one in Texas, even to an organization that sells only in Houston, Alaska. */
+/**
+ * A city with this many ZIP codes is recognized even outside the states of the caller's plans. So Houston means the one
+ * in Texas, even to an organization that sells only in Houston, Alaska.
+ */
 const famousSize = 60;
 
 const hasCode = (keys: readonly string[]) => keys.some((key) => /^\d{5}$/.test(key));
 
-/** @param isTelling whether the word at a position is neither a fact nor filler */
+/** @param isTelling whether the word at a position is neither a filter value, such as "gold," nor a filler word */
 export function findPlaces(
   words: readonly Word[],
   { known, nearest, values, isCustomValue, inCustom }: Vocabulary,
@@ -29,7 +35,7 @@ export function findPlaces(
   facts: readonly Meaning[],
   findCounties: FindCounties,
 ): Meaning[] {
-  // Such as the group 75001, or the employer Harris County Schools.
+  // A text that a custom field contains is no place, such as the group 75001, or the employer Harris County Schools.
   if (isCustomValue) return [];
   const keys = words.map(({ key }) => key);
   const names = nearest.map(({ issuer, planName }) => [toParts(issuer), toParts(planName)] as const);

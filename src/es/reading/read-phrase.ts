@@ -27,9 +27,10 @@ import { toWordsWithSigns } from './signs.ts';
 import { findSpans } from './spans.ts';
 import { findUnread } from './unread.ts';
 
+/** The result of parsing a search text: its filters, the words left to search for (`q`), and the ignored words. */
 export interface Reading {
   readonly conditions: Conditions & { readonly q?: string };
-  /** Each filter in words, and the text without it. */
+  /** For each filter, its label for display, and the search text with the filter's words removed. */
   readonly filters: { readonly label: string; readonly without: string }[];
   readonly ignored: string[];
   /** Set if no conditions can express the text. It is not part of the API's answer, whose filters say why. */
@@ -69,7 +70,7 @@ export function readPhrase(text: string, vocabulary: Vocabulary, world: World): 
   };
 }
 
-/** Returns all that runs may mean. Of those with the same length, the more likely comes first. */
+/** Returns every possible meaning of the text's words. Among meanings of equal length, the more likely comes first. */
 function listMeanings(text: string, words: readonly Word[], vocabulary: Vocabulary, world: World): Meaning[] {
   const keys = words.map(({ key }) => key);
   const single = findFacts(words, vocabulary, world.thisYear);
@@ -109,10 +110,10 @@ function choose(words: readonly Word[], candidates: readonly Meaning[]) {
   return { conditions, meanings: meanings.sort((a, b) => a.start - b.start) };
 }
 
-/** Returns undefined if a list cannot have both, such as two counties. */
+/** Merges two sets of conditions. Returns undefined if they conflict, as two counties do. */
 function combine(known: Conditions, added: Conditions, listsSeveral: boolean): Conditions | undefined {
   if (known.issuer && added.issuer) {
-    // "Anthem BCBS" is one insurer.
+    // Two names may describe one insurer, as in "Anthem BCBS," so prefer the insurers that match both.
     const issuer = known.issuer.filter((name) => added.issuer?.includes(name));
     if (issuer.length > 0) return { ...known, issuer };
     if (!listsSeveral) return undefined;
@@ -126,7 +127,10 @@ function combine(known: Conditions, added: Conditions, listsSeveral: boolean): C
   return combined;
 }
 
-/** Brokers say "Heron Silver 5000" even if that insurer's names have no deductibles. */
+/**
+ * Reads a leftover number as a deductible, unless a plan's name has it. Brokers say "Heron Silver 5000" even if that
+ * insurer's names have no deductibles.
+ */
 function guessDeductible(meanings: Meaning[], conditions: Conditions, { nearest }: Vocabulary): Meaning[] {
   const { issuer, metalLevel, deductibleMin, deductibleMax } = conditions;
   const [only, ...others] = meanings.filter(({ name }) => name !== undefined);
@@ -154,7 +158,9 @@ const toTyped = (words: readonly Word[], { start, end }: Run): string =>
     .map(({ typed }) => typed)
     .join(' ');
 
-/** Also removes the word that leads to the run: left at the end, "in" would be Indiana. */
+/**
+ * Returns the text without a run, and without the linking words before it. A leftover "in" would be read as Indiana.
+ */
 function remove(text: string, words: readonly Word[], { start, end }: Run): string {
   const first =
     words.findLastIndex(

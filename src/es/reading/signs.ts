@@ -58,7 +58,7 @@ function isSpan(previous: string, gap: string, next: string): boolean {
   if (scale === 'year' && isTight && /^[2-4]\d$/.test(next)) return true;
   // "2026-" is a span without its end.
   if (scale !== undefined && next === '') return true;
-  // So is "2026- gold". In "Gold- HMO", the dash only separates two words.
+  // "2026- gold" also has a span without its end. In "Gold- HMO", the dash only separates two words.
   if (scale !== findScale(next)) return (scale === 'year' || scale === 'amount') && /^\S+\s/.test(gap);
   if (scale === undefined) return false;
   const isAscending = readNumber(previous) < readNumber(next);

@@ -2,7 +2,7 @@
 import { amount } from './amounts.ts';
 import { type Meaning, matchRuns, type Run, type Vocabulary } from './phrase.ts';
 
-/** From the lowest. A filter for Bronze includes Expanded Bronze. */
+/** The metal levels in ascending order. A filter for Bronze includes Expanded Bronze. */
 const levels = ['Catastrophic', 'Bronze', 'Silver', 'Gold', 'Platinum'];
 export const level = levels.join('|').toLowerCase();
 
@@ -13,14 +13,16 @@ interface Point extends Run {
 }
 
 interface Bound {
-  /** The words before a point, and those after it. */
+  /** Patterns for the words before a level or year, such as "at least," and after it, such as "and up." */
   readonly before: string;
   readonly after?: string;
   readonly label: string;
   readonly accepts: (rank: number, limit: number) => boolean;
 }
 
-/** In "gold and under $2,000" and "gold and after 2025", the word belongs to what follows it. */
+/**
+ * In "gold and under $2,000" and "gold and after 2025", "under" and "after" belong to what follows, and not to "gold".
+ */
 const noAmountFollows = String.raw`(?! ${amount}(?!\S))`;
 /** "Gold and lower premiums" wishes for low premiums, but "gold and lower, deductible under 500" bounds the level. */
 const wished =
@@ -55,7 +57,7 @@ const bounds: readonly Bound[] = [
 
 const yearLabels: Readonly<Record<string, string>> = { Above: 'After', Below: 'Before' };
 
-/** @param facts the single facts of the text, among which are the ends of each span */
+/** @param facts the single filter values found in the text, such as "bronze" and "gold," which can be a span's ends */
 export function findSpans(
   keys: readonly string[],
   facts: readonly Meaning[],

@@ -12,14 +12,14 @@ import { level } from './spans.ts';
 
 const number = String.raw`(?:\$\d|(?!${year})\d{1,4}(?!\d))`;
 
-/** Unless they are in a name together with a neighbor, these always change what the text asks for. */
+/** Words and signs that change what the text asks for, unless a name has them together with a neighboring word. */
 const operators = [
   negation,
   String.raw`[<>]=?|\x2b|but(?!${afterJoiningBut})|excluded|than|between|to$|up(?= to)|(?<=(?:^| )(?:and|or|${level}) |\dk? )up`,
   `(?:from|around|about|near|(?<!\\dk? )(?:to|through))(?= ${number})`,
 ].join('|');
 
-/** These do so, too, but are also words of names such as Max Saver. */
+/** Words that act like `operators`, but also occur in names such as Max Saver. */
 const comparatives = [
   'above|after|before|below|better|beyond|down|earlier|exceeding|fewer|greater|higher|later|least|less|lower|max',
   'maximum|min|minimum|more|most|newer|older|onwards?|over|post|pre|prior|since|till|under|until|within|worse',
@@ -28,7 +28,7 @@ const comparatives = [
 const toPair = (keys: readonly string[], { start, end }: Run): readonly string[] =>
   keys.slice(start, end + 1);
 
-/** Returns each of these words with the next one, to ask whether a service has them in its name. */
+/** Returns each operator or comparative with the next word, to ask whether a service has them in its name. */
 export function listPairs(words: readonly Word[]): string[] {
   const keys = words.map(({ key }) => key);
   return findSpelledOut(words)
@@ -36,7 +36,10 @@ export function listPairs(words: readonly Word[]): string[] {
     .map((run) => toPair(keys, run).join(' '));
 }
 
-/** Returns each of these words with its neighbor, as typed, to ask for the names that they may be the beginning of. */
+/**
+ * Returns each operator or comparative with its neighbor, as typed, to ask for the names that they may be the beginning
+ * of.
+ */
 export const listPossibleBeginnings = (words: readonly Word[]): string[][] =>
   findSpelledOut(words)
     .map(({ start }) => withNeighbor(words, start).map(({ typed }) => typed))

@@ -10,13 +10,13 @@ import { factAttributes } from './facts.ts';
 import { listedFilters, maxWords, toWords, type Vocabulary } from './phrase.ts';
 import { listPairs, listPossibleBeginnings } from './unread.ts';
 
-/** More names than most insurers have in a state. */
+/** The most plan names to read, which is more than most insurers have in a state. */
 const maxNearest = 50;
 
-/** Each possible beginning of a name costs three searches by prefix. */
+/** The most word pairs that are tried as the beginning of a name, because each costs three prefix queries. */
 const maxBeginnings = 4;
 
-/** Asks one organization's plans, in one search, what a reading needs to know. Throws like `readHits`. */
+/** Looks up, in one search of the caller's plans, what `readPhrase` needs to parse a text. Throws like `readHits`. */
 export async function findVocabulary(
   search: Search,
   text: string,
@@ -64,13 +64,13 @@ export async function findVocabulary(
       _source: ['planName', 'issuer'],
     },
   );
-  // The documented shape for a list of filters.
+  // The cast states the documented result shape of a `filters` aggregation with a list of filters.
   const answers = aggregations['answers'] as
     | { readonly buckets: readonly { doc_count: number }[] }
     | undefined;
   const [isWhole = false, ...found] = answers?.buckets.map(({ doc_count: count }) => count > 0) ?? [];
   const [isCustomValue = false, ...foundInCustom] = found.slice(questions.length - 1);
-  // The shape of `findServiceNames`.
+  // The cast states the result shape of the aggregation from `findServiceNames`.
   const services = aggregations['services'] as { readonly names: unknown } | undefined;
   const listValues = (facet: string) => readValues(aggregations[facet]).map(({ value }) => value);
   return {
@@ -94,7 +94,7 @@ const inPlan = (clause: Query): Query => ({ bool: { filter: [{ term: { relation:
 const isInName = (word: string): Query =>
   anyOf([nameIs(word, 'planName'), nameIs(word), ...(beginsHiosId(word) ? [{ prefix: { ids: word } }] : [])]);
 
-/** All beginnings together score less than one whole word, so they only decide between equally near plans. */
+/** All prefix matches together score less than one whole word, so they only break ties between plans. */
 const scoreBeginning = (word: string): Query => ({
   constant_score: { filter: { match_bool_prefix: { words: word } }, boost: 1 / (2 * maxBeginnings + 1) },
 });

@@ -34,7 +34,7 @@ interface Allowance {
   termsLeft: number;
 }
 
-/** Returns a search that finds all that the given one does. A word scores the same in each of its forms. */
+/** Returns the search with other forms of its words added, so it loses no hit. A word scores the same in each form. */
 export function addWordForms(request: estypes.SearchRequest): estypes.SearchRequest {
   const allowance = { termsLeft: maxAddedTerms };
   return mapLeaves(request, (leaf) => applyTable(varyByKind, leaf, allowance) ?? leaf);
@@ -86,7 +86,7 @@ function varyMultiMatch(allowance: Allowance, clause: estypes.QueryDslMultiMatch
   return type === 'most_fields' ? { bool: { should: clauses } } : bestOf(clauses);
 }
 
-/** Returns the first form, which is the text as written, and those of the others that the allowance can pay for. */
+/** Returns the first form, which is the text as written, and as many others as fit into `allowance.termsLeft`. */
 function takeForms(allowance: Allowance, forms: readonly string[], hasSlop = false): string[] {
   const taken = forms.slice(0, 1);
   for (const form of forms.slice(1)) {

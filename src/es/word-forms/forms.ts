@@ -4,7 +4,10 @@
  */
 import { certainThousandsComma } from '../commas.ts';
 
-/** The analyzer only removes a final "s", and not even that after "ee" or "oe". The first matching rule applies. */
+/**
+ * Rules that turn a plural into its singular, or the reverse. The analyzer only removes a final "s", and not even that
+ * after "ee" or "oe". The first matching rule applies.
+ */
 const endings: readonly (readonly [ending: RegExp, other: string])[] = [
   [/(?<=..(?:ch|sh|ss|x)|lens|virus|sinus|bonus|status|fetus)es$/, ''],
   [/(?<=..(?:ch|sh|ss|x)|lens|virus|sinus|bonus|status|fetus)$/, 'es'],
@@ -24,7 +27,7 @@ function toOtherNumber(word: string): string | undefined {
 /** Returns the words of a text, and what is between them. */
 const splitAtWords = (text: string): string[] => text.split(/([\p{L}\p{M}\p{N}]+)/u);
 
-/** Each word that varies doubles the number of texts. */
+/** The most words to vary in one text, because each doubles the number of combinations. */
 const maxVaryingWords = 3;
 
 /** Returns the text, and then each combination of its words' singulars and plurals that the analyzer would miss. */

@@ -28,7 +28,7 @@ function sorted(value: unknown): unknown {
 
 const fewMembers = 16;
 
-/** Whether an object can stay as it is, as prices by age can. */
+/** Whether an object has sorted names and no nested objects, and so needs no copy, such as a table of prices by age. */
 function isSortedLeaf(names: readonly string[], members: Readonly<Record<string, unknown>>): boolean {
   return (
     names.every((name, index) => index === 0 || (names[index - 1] ?? '') < name) &&

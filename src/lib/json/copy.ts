@@ -3,13 +3,13 @@
  * properties, and shares nothing with the original. Not for objects whose property names come from users.
  */
 export function copyJson(value: unknown): unknown {
-  // JSON has no negative zero.
+  // Adding 0 turns -0 into 0, as `JSON.stringify` does.
   if (typeof value === 'number') return Number.isFinite(value) ? value + 0 : null;
   if (typeof value !== 'object' || value === null) return value ?? null;
   if (Array.isArray(value)) return value.map(copyJson);
   const copy: Record<string, unknown> = {};
   for (const name in value) {
-    // The loop has taken the name from this object.
+    // The cast is safe, because `name` is a key of this object.
     const item = value[name as keyof object];
     if (item !== undefined) copy[name] = copyJson(item);
   }

@@ -21,7 +21,7 @@ export function isNestedDeeperThan(maxDepth: number, text: string): boolean {
 /**
  * Returns whether a JSON text has no more than `members` members in all its objects, in linear time.
  *
- * @param members of the parsed text, so there cannot be fewer in the text
+ * @param members the number of members in the parsed value. The text has more only if it repeats a name.
  */
 export function hasMembers(members: number, text: string): boolean {
   // Fast path for nearly every text: the colon of a member follows a quote or a space, and few strings have such colons.
@@ -31,7 +31,9 @@ export function hasMembers(members: number, text: string): boolean {
 
 const separators = ['":', ' :', '\t:', '\n:', '\r:'];
 
-/** Counts a part of a text, also in strings. Much faster than a loop over all characters. */
+/**
+ * Counts the occurrences of `part`, including those inside JSON strings. Much faster than a loop over all characters.
+ */
 function count(text: string, part: string): number {
   let found = 0;
   for (let at = text.indexOf(part); at !== -1; at = text.indexOf(part, at + 1)) found += 1;

@@ -1,4 +1,4 @@
-// Apart from depth.ts, whose functions would otherwise be part of a shopper's first download.
+// This constant has its own file, so that the functions of `depth.ts` stay out of the web app's first download.
 
 /**
  * Maximum nesting depth of lists and objects in JSON. A plan needs five levels. Parsers, validators and patches

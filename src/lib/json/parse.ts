@@ -15,7 +15,7 @@ interface JsonFault {
 export interface JsonMessages {
   readonly notUtf8: string;
   readonly invalid: (fault: JsonFault | undefined, text: string) => string;
-  /** For a name that an object has twice. */
+  /** The message for an object that has the same property name twice. */
   readonly ambiguous: (fault: JsonFault) => string;
 }
 
@@ -112,7 +112,7 @@ export function findRepeatedName(text: string, value: unknown): JsonFault | unde
 
 function countMembers(value: unknown): number {
   if (typeof value !== 'object' || value === null) return 0;
-  // Unlike names, values of prices by age need no new strings.
+  // `Object.keys` would create a string for each numeric key, as in prices by age. `Object.values` does not.
   const inner: readonly unknown[] = Array.isArray(value) ? value : Object.values(value);
   let count = Array.isArray(value) ? 0 : inner.length;
   for (const each of inner) if (typeof each === 'object') count += countMembers(each);

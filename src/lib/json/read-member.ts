@@ -1,6 +1,6 @@
 /**
- * Returns a member of an object in JSON without white space, unless it is the first. Parses only from that member on,
- * which is far less for one near the end.
+ * Reads one property from an object's JSON text, which must have no white space. It does not find the first property.
+ * Parsing starts at the property, which saves most of the work for one near the end.
  */
 export function readMember(text: string, name: string): unknown {
   const at = text.lastIndexOf(`,${JSON.stringify(name)}:`);
@@ -8,7 +8,7 @@ export function readMember(text: string, name: string): unknown {
   try {
     return JSON.parse(`{${text.slice(at + 1)}`)[name];
   } catch {
-    // It belongs to an inner object, so the rest has too many closing braces.
+    // The name was found in a nested object, so the rest has too many closing braces. Parse the whole text instead.
     return JSON.parse(text)[name];
   }
 }

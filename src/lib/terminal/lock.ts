@@ -4,7 +4,10 @@ import { dirname, join } from 'node:path';
 import { ExplainedError } from '../explained-error.ts';
 import { program } from './program.ts';
 
-/** Others hold a lock only briefly, unless they install something. */
+/**
+ * How long to wait for the lock before printing a notice. Processes hold it only briefly, unless they install
+ * something.
+ */
 const silentMs = 1_000;
 const retryMs = 50;
 
@@ -35,7 +38,7 @@ async function acquire(file: string, signal: AbortSignal | undefined): Promise<D
       signal?.throwIfAborted();
       const lock = tryAcquire(file);
       if (lock !== undefined) return lock;
-      // Two processes can refuse each other, and must not do so again.
+      // Two processes that try at the same moment can both fail. The random delay keeps them from colliding again.
       await Bun.sleep(retryMs * (0.5 + Math.random()));
     }
   } finally {
@@ -68,7 +71,7 @@ const removesOpenFiles = process.platform !== 'win32';
 
 /** Whether the previous holder removed the file after this process had opened it. A lock on it would exclude nobody. */
 function wasRemoved(database: Database): boolean {
-  // Bun wants room for a pointer.
+  // The result is one integer, but Bun requires a buffer that is large enough for a pointer.
   const answer = new Int32Array(2);
   if (removesOpenFiles) database.fileControl('main', constants.SQLITE_FCNTL_HAS_MOVED, answer);
   return answer[0] === 1;

@@ -78,7 +78,7 @@ export function contractFor(contract: ContractDocument, signIn: SignIn | undefin
   const parameters = new URL(signIn.authorizationUrl).searchParams;
   return mapSchemes(withIssuer(contract, signIn), ({ flows: { authorizationCode } = {}, ...scheme }) => {
     if (authorizationCode === undefined) return { ...scheme, flows: {} };
-    // Nobody can choose among scopes that the settings determine.
+    // If the authorization URL already sets the scopes, the page offers none to choose from.
     const flow = parameters.has('scope') ? { ...authorizationCode, scopes: {} } : authorizationCode;
     return parameters.get('response_type') === 'id_token'
       ? { ...scheme, 'x-tokenName': 'id_token', flows: { implicit: flow } }
@@ -86,7 +86,7 @@ export function contractFor(contract: ContractDocument, signIn: SignIn | undefin
   });
 }
 
-/** Changes the schemes of OAuth. */
+/** Applies `change` to each OAuth 2 security scheme. */
 function mapSchemes(
   contract: ContractDocument,
   change: (scheme: SecurityScheme) => SecurityScheme & { readonly scheme?: string },
@@ -108,7 +108,7 @@ type Members = Readonly<Record<string, unknown>>;
 export function withEmptyOptions<Contract extends object>(contract: Contract): Contract {
   const { components } = contract as Members;
   const schemas = toMembers(toMembers(components)['schemas']);
-  // Only parameters change, which have a name and a place.
+  // Only optional parameters change. A parameter is recognized by its `name` and `in`.
   return JSON.parse(JSON.stringify(contract), (_key, value: unknown) => {
     const { name, in: place, required } = toMembers(value);
     const isOptional = typeof name === 'string' && typeof place === 'string' && required !== true;

@@ -31,12 +31,12 @@ export interface DocumentationOptions {
    * later.
    */
   readonly signIn: () => Promise<SignIn>;
-  /** The organization whose plans the explorer may show without a sign-in. */
+  /** The organization whose plans the explorer (the web app at /explore) may show without a sign-in. */
   readonly publicOrg?: string | undefined;
   readonly site?: SiteConfig | undefined;
   /** The sites that may frame the explorer. Its script then shows only what needs no sign-in. */
   readonly frameOrigins?: readonly string[];
-  /** False leaves quotes out of both pages. */
+  /** If false, insurance quotes are left out of both Swagger UI and the explorer. */
   readonly hasInsurance?: boolean;
   /** The counties' names, for the explorer. */
   readonly countiesFile?: URL;
@@ -47,7 +47,7 @@ const contractYaml = new URL('../../../openapi.yaml', import.meta.url);
 const contractJson = new URL('../generated/openapi.json', import.meta.url);
 const explorerHtml = new URL('../../../web/index.html', import.meta.url);
 
-/** Files: path, module, media type, and the policy if the file is a page. */
+/** Static files: the URL path, the module to read, the media type, and for a page, its Content-Security-Policy. */
 const files: readonly (readonly [path: string, module: string, mediaType: string, policy?: string])[] = [
   ['/plan.schema.json', '../../es/generated/plan.schema.json', 'application/schema+json'],
   ['/docs/initializer.js', './initializer.js', 'text/javascript'],
@@ -73,7 +73,7 @@ export async function readDocumentation(
   const contract = withProblems(withEmptyOptions(hasInsurance ? stored : withoutInsurance(stored)));
   const scopes = listScopes(contract);
   const { html, script } = await createPage(contract, { clientId, scopes });
-  // Only a published page prefetches.
+  // `prefetch.js` is left out, because only a static site made by `publish` uses it.
   const { 'prefetch.js': _, ...bundles } = await readPage();
   const explorer = withPreloads(await Bun.file(explorerHtml).text(), bundles, ['main.js']);
 

@@ -13,11 +13,11 @@ export interface Representation {
   readonly bytes: Uint8Array<ArrayBuffer>;
   /** All headers except the media type, which the route declares. */
   readonly headers: HeaderValues & { readonly etag: string };
-  /** Compresses it at the first call. */
+  /** Returns the gzipped document, which is compressed only at the first call. */
   toGzipped(): Promise<Uint8Array<ArrayBuffer>>;
 }
 
-/** The policy of files that are not pages: it allows nothing. */
+/** The Content-Security-Policy of files that are not pages: it allows nothing. */
 export const defaultPolicy = "default-src 'none'; frame-ancestors 'none'";
 
 /**
@@ -39,7 +39,7 @@ export function represent(content: string | Uint8Array<ArrayBuffer>, policy = de
       // The paths stay the same from version to version, so caches must revalidate a stored document.
       'cache-control': 'no-cache',
       'content-security-policy': policy,
-      // After sign-in, the URL of the page contains the code.
+      // After sign-in, the URL of the page contains the authorization code.
       'referrer-policy': 'no-referrer',
       'x-content-type-options': 'nosniff',
       vary: 'Accept-Encoding',
@@ -56,7 +56,7 @@ function isNamed(ifNoneMatch: string, etag: string): boolean {
 
 /** A public document. */
 export interface Document {
-  /** Without parameters and encoded characters. */
+  /** The URL path, which must have no parameters or percent-encoded characters. */
   readonly path: string;
   readonly mediaType: string;
   /** Returns the current document. */

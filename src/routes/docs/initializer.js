@@ -1,6 +1,6 @@
 /**
- * Runs in the browser between Swagger UI's own script and that of the plugin, and adds what the plugin has no options
- * for.
+ * Runs in the browser between Swagger UI's own script and that of Elysia's Swagger plugin, and adds what the plugin has
+ * no options for.
  */
 const { clientId, scopes } = document.currentScript.dataset;
 
@@ -128,7 +128,7 @@ const issuerParameters = () => ({
       wrapActions: {
         authPopup: (open) => (address, request) => {
           const url = new URL(address);
-          // Those of the issuer's address come first.
+          // Keep the first value of a repeated parameter, which is the one from the issuer's address.
           for (const name of new Set(url.searchParams.keys()))
             url.searchParams.set(name, url.searchParams.get(name));
           if (url.searchParams.get('response_type') === 'id_token')

@@ -6,7 +6,7 @@ import { sections } from './sections.ts';
 
 /** How a page signs users in. */
 interface SignInOptions {
-  /** The public client. */
+  /** The ID of the public OAuth client. */
   readonly clientId: string;
   /** The scopes that the page requests. */
   readonly scopes: readonly string[];
@@ -84,7 +84,9 @@ export const redirectPolicy = `default-src 'none'; script-src 'self'; ${commonPo
 /** The policy of the worker that converts files: it calls the API, and packs workbooks in workers that it creates itself. */
 export const filesPolicy = "default-src 'none'; connect-src 'self'; worker-src blob:; frame-ancestors 'none'";
 
-/** Adds to the page of the explorer how its script signs users in: `web/sign-in/provider.ts`. */
+/**
+ * Writes the web app's settings into its HTML as `data-` attributes. `web/sign-in/provider.ts` reads those for sign-in.
+ */
 export function toExplorerPage(
   html: string,
   signIn: SignIn | undefined,

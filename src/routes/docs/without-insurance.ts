@@ -20,7 +20,7 @@ export function withoutInsurance(contract: ContractDocument): ContractDocument {
 function keepUsed(schemas: JsonObject, users: Json): JsonObject {
   const listNames = (value: unknown) =>
     JSON.stringify(value).match(/(?<=#\/components\/schemas\/)\w+/g) ?? [];
-  // No schema refers to the list of problems.
+  // `ProblemType` lists the kinds of error, and is kept although no schema refers to it.
   const used = new Set(['ProblemType', ...listNames(users)]);
   for (const name of used) for (const inner of listNames(schemas[name])) used.add(inner);
   return Object.fromEntries(Object.entries(schemas).filter(([name]) => used.has(name)));
