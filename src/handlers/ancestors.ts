@@ -1,7 +1,7 @@
 import type { HistorySummary } from '../es/history-index.ts';
 
 /**
- * Picks the revision `first` and its ancestors, and returns the one with which the `next` page begins.
+ * Picks the revision `first` and the chain of revisions that it was based on. `next` is where the next page begins.
  *
  * @param items a plan's revisions up to `first`, newest first; one more than `limit` unless the history ends
  */

@@ -40,8 +40,8 @@ interface Change<Name extends Operation> {
 }
 
 /**
- * Reads a plan, changes it, and commits the result if the plan has not changed meanwhile. Otherwise starts again, as long
- * as the preconditions hold.
+ * Reads a plan, changes it, and commits the result if the plan has not changed meanwhile. Otherwise starts again, as
+ * long as the preconditions hold.
  */
 export async function changePlan<Name extends Operation>(
   context: Context,
@@ -122,7 +122,10 @@ export async function changePlan<Name extends Operation>(
   }
 }
 
-/** Counts plans that a request has read or made against the budget for bodies. Throws `Failure('unavailable')`. */
+/**
+ * Counts plans that a request has read or made against the memory budget for HTTP bodies. Throws
+ * `Failure('unavailable')`.
+ */
 export function holdPlans(reservation: Reservation, bytes: number): void {
   if (reservation.grow(bytes)) return;
   const detail = 'Too many request bodies and patched plans are in memory. Nothing was written; retry later.';
@@ -139,7 +142,7 @@ export const tooContended = (): Failure =>
  *
  * @param before the plan that was changed
  * @param strict whether to refuse what is probably a mistake, too
- * @param tidy may change a valid result
+ * @param tidy may modify the result in place, once it has passed the schema
  */
 export function toResult(
   result: JsonValue,
@@ -151,7 +154,7 @@ export function toResult(
   const faults = [...checkPlan(result)];
   if (faults.length > 0) faults.push(...treeFaults(result));
   else {
-    // `checkPlan` has accepted it.
+    // `checkPlan` has accepted the result as a plan.
     const plan = result as unknown as Plan;
     if (plan.objectId !== before.plan) faults.push({ pointer: '/objectId', detail: 'cannot be changed' });
     tidy?.(plan);

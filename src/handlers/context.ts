@@ -24,7 +24,10 @@ type HandlerSettings =
   | 'searchTimeoutMs'
   | 'streamIdleMs';
 
-/** Limits for concurrent requests to this process, by their names in messages. `waits` are writes that wait. */
+/**
+ * Limits on concurrent requests to this process. The keys appear in error messages. `waits` limits the writes that wait
+ * until they are searchable.
+ */
 export type Limits = Readonly<
   Record<'event streams' | 'exports' | 'imports' | 'searches' | 'waits', SharedLimit>
 >;
@@ -34,7 +37,7 @@ export interface Context extends Pick<Config, HandlerSettings> {
   readonly store: Store;
   readonly search: Search;
   readonly nodes: NodeWatch;
-  /** Why this process refuses to use its engines; undefined while it does not refuse. */
+  /** Why this process refuses to use its engines, such as a Redis of another installation; otherwise undefined. */
   readonly identity: { readonly refusal: string | undefined };
   /** Why Elasticsearch or an identity provider keeps this new process from becoming ready. */
   readonly access: { readonly refusal: string | undefined };
@@ -70,7 +73,8 @@ export interface Client {
  * Returns whose plans a principal may see and change: those of its organization; all with the scope `plans:admin`, or
  * if organizations are not separated. An anonymous caller only ever sees the public organization.
  *
- * @throws {Failure} `foreign-org` if that would be none, because a misspelt claim must not look like an empty store
+ * @throws {Failure} `foreign-org` if the token names no organization but needs one, because a misspelled claim must not
+ * look like an empty store
  */
 export function toCaller(context: Context, principal: Principal): Caller {
   const { org, orgFault, isAnonymous } = principal;

@@ -3,7 +3,7 @@ import type { Metrics } from '../metrics/metrics.ts';
 
 /** Counters of the handlers, in addition to those of requests. */
 export interface Counts {
-  /** Counts a plan by its source, as `Cache-Status` names it. */
+  /** Counts the read of a plan by its `Cache-Status` header. */
   cacheRead(status: string): void;
   /** Counts an imported line by the status of its answer. */
   importLine(status: number): void;
@@ -11,7 +11,7 @@ export interface Counts {
   streamEnded(reason: string): void;
 }
 
-/** Result by `Cache-Status`, for values whose parameters never vary. */
+/** Maps `Cache-Status` values to the metric's `result` label. Stale reads are absent, because their value varies. */
 const results: Readonly<Record<string, string>> = {
   'planbase; hit': 'hit',
   'planbase; fwd=miss': 'miss',

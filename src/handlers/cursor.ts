@@ -32,8 +32,8 @@ export function decodeValues(list: string, cursor: string): unknown[] {
 }
 
 /**
- * Returns how an answer names the next page, which is the same request with this cursor: the members of its body, and a
- * `Link` (RFC 8288). Both are empty if there is none.
+ * Returns the `cursor` property for a response's body, and the `Link` header (RFC 8288) to the next page, which is the
+ * same request with this cursor. Both objects are empty on the last page.
  */
 export function toNext(path: string, query: Readonly<Record<string, unknown>>, cursor: string | undefined) {
   if (cursor === undefined) return { members: {}, headers: {} };

@@ -6,12 +6,15 @@ import { readIndexing } from '../store/reads.ts';
 import type { Context } from './context.ts';
 import { findEarlier, findHistoryScope, findRevision } from './revisions.ts';
 
-/** Bounds the reads of revisions that have not reached the history yet. */
+/** Maximum number of `base` links to follow through revisions that have not reached the history yet. */
 const maxLinks = 50;
 
 /**
- * Reads the revision that a plan had at a time, if any, or refuses. A deletion ends a plan's links, so this searches the
- * history first, and then checks that the next revision, or else the stored one, leads back to the result. Throws `Failure`.
+ * Reads the revision that a plan had at a time, if any, or returns a 404 problem if that cannot be known.
+ *
+ * Each revision links to the one that it replaced (`base`), but a deletion breaks that chain. So this searches the
+ * history first, and then checks that the links from the next revision, or else from the current one, lead back to the
+ * result. Throws `Failure`.
  */
 export async function findAsOf(
   context: Context,

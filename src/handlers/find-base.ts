@@ -1,4 +1,7 @@
-/** What a plan was before a revision. Only the commit knows: the history can have gaps, and writes that were lost. */
+/**
+ * Finds a revision's base: the revision that it replaced. Only the link recorded by the commit is reliable, because the
+ * history can have gaps, and can contain writes that Redis has lost.
+ */
 import type { HistoryDocument, HistorySummary } from '../es/history-index.ts';
 import { problem } from '../routes/answer.ts';
 import type { Caller } from '../store/commit.ts';
@@ -9,7 +12,10 @@ import { findEarlier, findRevision } from './revisions.ts';
 /** `base` is undefined if there was no plan. */
 export type FoundBase = { readonly base: HistoryDocument | undefined } | ReturnType<typeof refuse>;
 
-/** Reads the revision that another one replaced, or refuses. A copy stands for its original. Throws `Failure`. */
+/**
+ * Reads the revision that `later` replaced, or returns a 404 problem. A recovered copy of a lost revision has the base
+ * of its original. Throws `Failure`.
+ */
 export async function findBase(
   context: Context,
   caller: Caller,
@@ -32,7 +38,7 @@ export async function findBase(
   return refuse(`Revision ${revision} replaced revision ${base}, which has been erased or lost.`);
 }
 
-/** Versions up to 1.1.0 store no links. Takes the next older revision, unless there is a sign of a gap. */
+/** Versions up to 1.1.0 did not record `base`, so this takes the next older revision, unless it detects a gap. */
 async function searchBase(
   context: Context,
   owner: Caller,

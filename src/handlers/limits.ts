@@ -13,8 +13,8 @@ export function chargedTo(context: Context, principal: Principal): string {
 }
 
 /**
- * Takes a slot for the client, until it is disposed of. A client that disconnects does not free it, because its work
- * may still be running.
+ * Takes one slot of a concurrency limit, which is held until it is disposed of. A client that disconnects does not free
+ * it, because its work may still be running.
  *
  * @throws {Failure} `too-many-requests` if the caller has reached its limit, and `unavailable` if all callers together
  * have reached theirs; also if the client is already gone

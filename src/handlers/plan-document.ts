@@ -87,7 +87,7 @@ export function treeFaults(body: unknown): Fault[] {
   return faults.slice(0, maxFaults);
 }
 
-/** Points to the `custom` with which a plan passes its limit. */
+/** If a plan has too many custom values, returns a fault at the `custom` where the count exceeds the limit. */
 function customFaults(body: unknown): Fault[] {
   let total = 0;
   let pointer: string | undefined;
@@ -101,8 +101,8 @@ function customFaults(body: unknown): Fault[] {
 }
 
 /**
- * Returns what is probably a mistake in a plan that the schema accepts. Stored plans may have it, and clients must be able
- * to send them back, so only strict writes are refused for it.
+ * Returns what is probably a mistake in a plan that the schema accepts. Stored plans may have it, and clients must be
+ * able to send them back, so only strict writes are refused for it.
  */
 function strictFaults({ state, validFrom, validTo }: Plan): Fault[] {
   const faults: Fault[] = [];

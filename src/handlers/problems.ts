@@ -10,7 +10,7 @@ import { entityTag } from './revision-names.ts';
 
 export const notFound = () => problem('not-found', { detail: 'There is no plan with this objectId.' });
 
-/** @param faults those that no schema can express */
+/** @param faults the plan's faults that no schema can express */
 export const invalidTree = (faults: readonly Fault[]) =>
   problem('invalid-body', {
     detail: 'The plan contradicts itself. Fix the problems listed in `errors`.',
@@ -29,7 +29,7 @@ export function foreignOrg({ org }: Pick<Principal, 'org'>, planOrg: string) {
   return problem('foreign-org', { detail });
 }
 
-/** For a `test` in a JSON patch, or an `undo`, which reveal values of the plan, if the token may not read it. */
+/** The problem for a JSON Patch `test` or an `undo` by a token without read access. Both reveal stored values. */
 export const scopeMissing = (action: 'test' | 'undo' = 'test') =>
   problem('insufficient-scope', {
     detail: `\`${action}\` reveals stored values, so it requires the plans:read scope. Remove it, or use a token with that scope.`,
@@ -44,7 +44,7 @@ export const scopeMissing = (action: 'test' | 'undo' = 'test') =>
 export const orgChanged = { pointer: '/_org', detail: 'cannot be changed' } as const;
 
 /**
- * @param revision the current one, if the caller may know it
+ * @param revision the plan's current revision, if the caller may know it
  * @param ifNoneMatch the header of the request; `*` asks for a new plan
  */
 export function preconditionFailed(revision: string | undefined, ifNoneMatch?: string) {

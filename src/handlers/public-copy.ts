@@ -5,9 +5,9 @@ import { entityTag } from './revision-names.ts';
 /**
  * Returns what a caller without a token gets of a plan with custom fields; undefined if the plan has none to hide.
  *
- * Writing this copy back would delete the fields. So its tag names no revision, and its answer needs `no-store`, or a
- * browser would keep using it after its user has signed in. The typed client takes the digits of any tag for the
- * revision, and needs some.
+ * Writing this copy back would delete the fields. So its ETag names no revision, and its answer needs `no-store`, or a
+ * browser would keep using it after its user has signed in. The ETag ends in 0 because the typed client parses the
+ * digits of every ETag as a revision.
  */
 export function toPublicCopy({ body }: Pick<StoredPlan, 'body'>) {
   if (!bodyHasCustom(body)) return undefined;

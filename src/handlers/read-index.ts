@@ -1,7 +1,8 @@
 /**
- * The guard around a read of the search index. Elasticsearch gives no sign that an index lacks plans because it is being
- * refilled, or lacks fields because an earlier version has filled it. And a rebuild or a rollback can switch to another
- * index at any moment. So the guard records what a read relies on, and checks that both before and after the read.
+ * The guard around a read of the search index. Elasticsearch gives no sign that an index lacks plans because it is
+ * being refilled, or lacks fields because an earlier version has filled it. And a rebuild or a rollback can switch to
+ * another index at any moment. So the guard records what a read relies on, and checks that both before and after the
+ * read.
  */
 import type { Search } from '../es/client.ts';
 import { currentForms, type EntryForms, earlierForms } from '../es/entry-forms.ts';
@@ -18,15 +19,18 @@ interface ReadScope {
   readonly snapshot?: PagePosition | undefined;
 }
 
-/** The fields of each group that a read needs, as the client has named them. A `Compilation` has this shape. */
+/**
+ * The fields that a read needs, as the client named them, grouped by the release that began to index them. A
+ * `Compilation` has this shape.
+ */
 type UsedFields = { readonly [Group in FieldGroup]?: ReadonlySet<string> };
 
 /** A busy process skips the request to Redis before a read, if another read has made one this recently. */
 const recentMs = 100;
 
 /**
- * Runs `read`, and repeats it once if the index has changed under it. Throws `Failure('unavailable')` if the result could
- * lack plans, or if the index changes again.
+ * Runs `read`, and repeats it once if the index has changed under it. Throws `Failure('unavailable')` if the result
+ * could lack plans, or if the index changes again.
  */
 export async function readIndex<Result>(
   { refills, search }: Pick<Context, 'refills' | 'search'>,
@@ -81,7 +85,7 @@ export class IndexRead {
     for (const group of unchecked) this.#reliedOn.add(group);
   }
 
-  /** Returns the forms in which to search custom values: the current ones, unless the index is still that of 1.5.0. */
+  /** Returns the index fields to search for custom values: the current ones, unless 1.5.0 has built the index. */
   async chooseForms(): Promise<EntryForms> {
     if (this.#forms !== undefined) return this.#forms;
     const { snapshot, bounds } = this.#scope;
@@ -92,11 +96,15 @@ export class IndexRead {
     return this.#forms;
   }
 
-  /** Whether all that the read has relied on still holds. Asks Elasticsearch only during a rebuild, or of an empty index. */
+  /**
+   * Whether everything that the read has relied on still holds. Asks Elasticsearch only during a rebuild, or if the
+   * index is empty.
+   */
   async isUnchanged(): Promise<boolean> {
     if (this.#scope.snapshot !== undefined) return true;
     const { fields } = this.#search;
-    // Any search may have used fields that only make it faster, and those are known to exist only within one epoch.
+    // The epoch changes whenever the set of active indices does. Any search may have used optional fields that speed it
+    // up, and those are known to exist only within one epoch.
     if (this.#epoch !== undefined && this.#epoch !== fields.readEpoch()) return false;
     return (await fields.listLacking([...this.#reliedOn], this.#scope.bounds)).length === 0;
   }

@@ -1,6 +1,6 @@
 /**
- * The IDs that imports make are predictable, so only their organization may take them. `REQUIRE_ORG_PREFIX` reserves all
- * IDs. A refusal depends on the request and on the caller's own plan, never on what other organizations store.
+ * The IDs that imports make are predictable, so only their organization may take them. `REQUIRE_ORG_PREFIX` reserves
+ * all IDs. A refusal depends on the request and on the caller's own plan, never on what other organizations store.
  */
 import { tree } from '../es/generated/tree.ts';
 import { listIds, listNodes } from '../plan/document/tree.ts';
@@ -15,10 +15,10 @@ type Written = Pick<PlanDocument, 'org' | 'objects' | 'body'>;
 
 const maxListed = 100;
 
-/** A plan of another organization is refused by the commit. */
+/** Lists the IDs that the caller may not take. Skips another organization's plan, which the commit refuses anyway. */
 function listReserved(caller: Caller, { org, objects }: Written): string[] {
   if (!caller.all && caller.org !== org) return [];
-  // The IDs of `a:b` would also be those of `a`.
+  // An organization `a:b` gets no IDs, because they would also begin with the prefix of the organization `a`.
   if (caller.needsOrgPrefix) return objects.filter((id) => org.includes(':') || !id.startsWith(`${org}:`));
   return caller.all ? [] : objects.filter((id) => isReservedForOthers(org, id));
 }
@@ -36,8 +36,8 @@ function explain({ needsOrgPrefix }: Caller, org: string): string {
 }
 
 /**
- * Returns the problem if a write would take reserved IDs. A stored plan keeps those that it has. Unless a prefix is
- * required, it may derive more from its own.
+ * Returns the problem if a write would take reserved IDs. A stored plan keeps the IDs that it has. Unless a prefix is
+ * required, an imported plan may also add IDs of the form `PLAN_ID:CODE`.
  *
  * @param stored the caller's plan that is changed; undefined if there is none
  */

@@ -18,7 +18,7 @@ export function evaluate(
   return known === '*' || known?.includes(revision) ? 'not-modified' : 'whole';
 }
 
-/** The end that a compressing proxy adds to an entity tag: `-gzip` for Apache and Caddy, `--gzip` for Jetty. */
+/** The suffix that a compressing proxy adds to an entity tag: `-gzip` for Apache and Caddy, `--gzip` for Jetty. */
 const codingSuffix = /--?(?:gzip|deflate|br|zstd)$/;
 
 /**
@@ -57,7 +57,7 @@ export function encodePosition(revision: number | string): string {
 }
 
 /**
- * Returns the revision after which a position is.
+ * Parses a position in the change feed, and returns the revision just before it.
  *
  * @param name of the parameter, for the message
  * @throws {Failure} `malformed-parameter` if the position does not come from an answer
@@ -72,17 +72,20 @@ export function decodeChangeToken(token: string | undefined): string | undefined
   return token === undefined ? undefined : String(decodePosition('Change-Token', token));
 }
 
-/** Many clients send back the last token that they received. With an older one, they would miss their own writes. */
+/**
+ * Returns the newer of two change tokens. Many clients send back the last token that they received, and with an older
+ * one, they would miss their own writes.
+ */
 export function keepNewerToken(own: string, sent = ''): string {
   return revisionForm.test(sent) && Number(sent) > Number(own) ? sent : own;
 }
 
-/** Returns the token of a mark in an export. */
+/** Returns the token with which an export can be resumed. */
 export function encodeExportPosition({ head, after }: ExportPosition): string {
   return `${head}.${after}`;
 }
 
-/** Parses the token of a mark. Throws like `decodePosition`. */
+/** Parses a token from `encodeExportPosition`. Throws like `decodePosition`. */
 export function decodeExportPosition(name: string, token: string): ExportPosition {
   const [, head, after] = exportForm.exec(token) ?? [];
   if (head === undefined || after === undefined || Number(after) > Number(head)) throw unknownPosition(name);

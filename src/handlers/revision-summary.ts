@@ -19,7 +19,7 @@ export function toSummary(
   const statedByClient = showStated(stored.statedByClient, hasChangeSets);
   return {
     revision,
-    // The commit function stores only this and the operations of the contract.
+    // The cast is safe because the commit stores only `touch` and the operations that the contract lists.
     operation: operation === 'touch' ? 'repair' : (operation as RevisionSummary['operation']),
     at: new Date(at).toISOString(),
     actor,
@@ -28,7 +28,10 @@ export function toSummary(
   };
 }
 
-/** The change set is sent only on request: clients generated for Java from an earlier contract reject unknown properties. */
+/**
+ * The change set is sent only on request: clients generated for Java from an earlier contract reject unknown
+ * properties.
+ */
 export function showStated(
   stated: StatedByClient | undefined,
   hasChangeSets: boolean,

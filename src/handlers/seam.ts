@@ -15,25 +15,31 @@ import type { PatchRates } from './patch/partial-plan.ts';
 
 export interface Insurance {
   readonly operations: Pick<AllHandlers<Context>, InsuranceOperation>;
-  /** What it keeps in memory, and the change stream keeps current. */
+  /** The in-memory caches of the insurance code, which the change stream keeps current. */
   readonly followers: readonly Follower[];
   /** Finds a page of a list by county or cost. Throws `Failure`. */
   findPricedPage(context: Context, request: ListRequest): Promise<FoundPage>;
-  /** For the places in a search text. */
+  /** Loads the function that finds the counties for the places named in a search text. */
   loadCountyFinder(): Promise<FindCounties>;
   readonly writeRules: WriteRules;
-  /** The counties' names, for the page. */
+  /** The file with the counties' names, for the web app. */
   readonly countiesFile: URL;
 }
 
-/** These also apply with `INSURANCE=off`, so that a write stores the same either way. */
+/** Insurance rules for writes. They also apply with `INSURANCE=off`, so that a write stores the same either way. */
 export interface WriteRules {
   readonly patchRates: PatchRates;
-  /** Removes from `after` each filed text that still states an old price. */
+  /** Removes from `after` each benefit's `text`, such as "$20 copay", that still states an old price. */
   dropOutdatedTexts(before: Plan, after: Plan): void;
-  /** A version is undefined if the plan does not exist. */
+  /**
+   * Lists the markets (a state and plan year) that a write moves a plan into or out of. `before` is undefined for a new
+   * plan, and `after` for a deleted one.
+   */
   listMarketMoves(objectId: string, before: Plan | undefined, after: Plan | undefined): MarketMove[];
-  /** Returns what a transaction with these moves must add to the markets' declarations to keep them true. */
+  /**
+   * Returns the plans that a transaction with these moves must mark as optional in each market's declaration (its list
+   * of expected plans), so that the declaration stays true.
+   */
   findOptionalPlans(store: Store, caller: Caller, moves: readonly MarketMove[]): Promise<OptionalPlans[]>;
 }
 

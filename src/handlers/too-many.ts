@@ -14,7 +14,7 @@ export function tooMany(
   return new Failure('too-many-requests', detail, { retryAfterS });
 }
 
-/** Returns the error for all callers, who have reached their common limit. */
+/** Returns the error for when the limit shared by all callers is reached. */
 export function tooManyInTotal(what: string): Failure {
   const detail = `The server has reached its limit of ${what}. Retry later.`;
   return new Failure('unavailable', detail, { retryAfterS });

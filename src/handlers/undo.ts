@@ -8,8 +8,8 @@ import type { StoredPlan } from '../store/stored-plan.ts';
 import { toResult } from './change-plan.ts';
 
 /**
- * Merges the way back, from a revision to the one before it, into the current plan. That brings back only IDs that the
- * plan has had, so reserved ones are not refused.
+ * Applies the inverse of a revision's change to the current plan. That brings back only IDs that the plan has had, so
+ * reserved ones are not refused.
  *
  * @param before the plan before that revision
  */

@@ -18,8 +18,8 @@ type WriteRequest = Client & {
 };
 
 /**
- * Returns the part of a commit that describes the request: its caller, what the client states, its trace, and whether the
- * client waits. Throws like `requireOwnStore`.
+ * Returns the part of a commit that describes the request: its caller, what the client states, its trace, and whether
+ * the client waits. Throws like `requireOwnStore`.
  */
 export function toWrite(context: Context, request: WriteRequest, preferences: Preferences) {
   requireOwnStore(context);
@@ -95,9 +95,9 @@ export function toChange(
 }
 
 /**
- * Returns how a request is recognised when it is repeated with its `Idempotency-Key`. Keys of different callers never
- * collide, and the stored values reveal nothing of the plans. Stored keys must be found by later versions, so what is
- * hashed never changes.
+ * Returns the hashes by which a request is recognized when it is repeated with its `Idempotency-Key`. Keys of different
+ * callers never collide, and the stored values reveal nothing of the plans. Stored keys must be found by later
+ * versions, so what is hashed never changes.
  *
  * @param scope what else distinguishes this use of the key
  * @param content all that distinguishes the request from others with this key

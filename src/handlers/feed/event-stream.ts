@@ -40,10 +40,10 @@ const encoder = new TextEncoder();
  * so it holds at most one chunk and a position.
  *
  * reading   A chunk is requested: reads changes after the position, from memory or from Redis. If there are none, it
- *           waits until the tail has a change that the caller may see, and after `feedHeartbeatMs` sends a comment
+ *           waits until the feed has a change that the caller may see, and after `feedHeartbeatMs` sends a comment
  *           instead, with its position as the id, so that a client whose organization is quiet does not fall behind.
- * resting   No chunk is requested: the client has not read the last one yet. If changes wait for `feedSlowMs`, the client
- *           is disconnected.
+ * resting   No chunk is requested: the client has not read the last one yet. If changes wait for `feedSlowMs`, the
+ *           client is disconnected.
  * ended     The stream sends the reason (`resync`, `expired`, `slow`, `stopping`) and closes; or the client is gone, or
  *           the process dies. The client continues from its last id at any process: the stream stores nothing.
  *

@@ -21,7 +21,7 @@ export function toItem(change: StreamEntry, hasChangeSets: boolean): string {
   return `${head.slice(0, -1)},"plan":${body ?? 'null'}}`;
 }
 
-/** The answer stays in memory until its client has read it. */
+/** Size limit for a page of changes, because the response stays in memory until its client has read it. */
 const maxBytes = 262_144;
 
 /**

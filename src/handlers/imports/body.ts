@@ -7,13 +7,13 @@ interface BodyReader extends Reader {
 
 type Chunk = Awaited<ReturnType<Reader['read']>>;
 
-/** How long a client has to read the end of its import; whatever it sends meanwhile is dropped. */
+/** How long a client has to read the last answers of an interrupted import. What it sends meanwhile is discarded. */
 const lingerMs = 1_000;
 
 /**
  * The body of an import. It ends early when `closing` is aborted or nothing arrives for too long, between lines or in
- * the middle of one. Then a last line without bytes stands for the rest, so that its answer tells the client where to
- * continue.
+ * the middle of one. It then yields one more line without bytes, as a placeholder for the rest. The answer to that line
+ * tells the client where to continue.
  */
 export class Body {
   readonly #reader: BodyReader;
@@ -57,7 +57,7 @@ export class Body {
   async close(): Promise<void> {
     this.#closing.removeEventListener('abort', this.#interrupt);
     if (this.#cut !== undefined) await Promise.race([this.#drop(), Bun.sleep(lingerMs)]);
-    // It rejects if the client has disconnected.
+    // `cancel` rejects if the client has disconnected.
     await this.#reader.cancel().catch(() => {});
   }
 

@@ -17,7 +17,7 @@ import type { PendingAnswer } from './window.ts';
 
 type Answer = components['schemas']['ImportLine'];
 
-/** Earlier lines may still be in flight, and fail. */
+/** The advice for resuming an import. It mentions earlier lines, because those may still be in flight, and fail. */
 const resend = 'Continue the import from this line, or from the first earlier one with status 503.';
 
 /** Parameters of one import. */
@@ -42,7 +42,7 @@ export class LineWriter {
   readonly #writing = new Map<string, Promise<Answer>>();
   /** Why the store accepts no more lines; undefined while it does. */
   #refusal: string | undefined;
-  /** The newest revision of the plans that lines have written, or have found equal. */
+  /** The newest revision of the plans that lines have written, or have found unchanged. */
   #newest = 0;
 
   constructor(options: ImportOptions) {
@@ -124,7 +124,7 @@ export class LineWriter {
     const write = { ...document, ...author, facts };
     try {
       requireOwnStore(context);
-      // Every kind of line waits for this read, so that none overtakes a line that frees one of its objects.
+      // Every kind of line waits for this read, so that none overtakes an earlier line that frees an objectId it needs.
       const removedCustom = this.#options.countsRemovedCustom ? await this.#countRemovedCustom(document) : 0;
       if (document.body === '') {
         const ifMatch = base === undefined ? [] : [base];
@@ -143,7 +143,7 @@ export class LineWriter {
       const outcome = await this.#send(replace);
       if (outcome.outcome !== 'precondition-failed')
         return answerTo(number, document, principal, outcome, removedCustom);
-      // The line itself may have changed the plan, if it is sent again.
+      // If this line is a retry, its first attempt may be what changed the plan. Then the outcome is `unchanged`.
       const current = await readPlan(context.store, author.caller, plan);
       const isSame = current !== undefined && current.body === document.body;
       const found = isSame ? ({ outcome: 'unchanged', revision: current.revision } as const) : outcome;

@@ -2,7 +2,7 @@ import type { Line } from '../../lib/json/lines.ts';
 import type { Bounds } from './window.ts';
 
 /**
- * Reads lines until the body ends or they reach a bound, and then returns all lines of the body, those included.
+ * Buffers lines until the body ends or a bound is reached. Returns the buffered lines, followed by the rest.
  *
  * Once a response has begun, nginx never resumes sending a request that has filled its socket, whether or not it
  * buffers requests (seen in 1.22 and 1.31). A request that is read whole before its response cannot stall that way.

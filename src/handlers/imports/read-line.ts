@@ -22,8 +22,8 @@ export interface Refused {
 }
 
 /**
- * The plan of a line, without its parsed tree, which takes many times as much memory as its text. The body is empty if the
- * line deletes the plan.
+ * The plan of a line, without its parsed tree, which takes many times as much memory as its text. The body is empty if
+ * the line deletes the plan.
  */
 export type LineDocument = Pick<PlanDocument, 'org' | 'objects' | 'body'> & {
   readonly plan: string;
@@ -56,11 +56,11 @@ export function readLine(
   const { value } = parsed;
   if (isObject(value) && 'delete' in value) return readDeletion(value);
   const { tree, revision, marks } = unwrap(value);
-  // 0 is no revision, but says that there must be none.
+  // Revision 0 means that the plan must not exist yet.
   const isGiven = revision !== undefined && revision !== 0;
   const errors = [...checkPlan(tree), ...(isGiven ? checkRevision(revision) : []), ...findMarkFaults(marks)];
   if (errors.length > 0) return { refused: invalid(tree, errors) };
-  // `checkPlan` has accepted it.
+  // `checkPlan` has accepted the value as a plan.
   const plan = tree as Plan;
   const base = revision === undefined ? undefined : String(revision);
   const { org, objects, body, faults } = toDocument(plan, strict);
@@ -96,7 +96,7 @@ function readDeletion(value: object & { readonly delete: unknown }): ReturnType<
   ];
   if (errors.length === 0) {
     const deletion = { base: String(revision), org: '', objects: [], body: '', facts: toFacts(marks) };
-    // `checkObjectId` has accepted it.
+    // `checkObjectId` has accepted the value as an ID.
     return { document: { plan: plan as string, ...deletion } };
   }
   const detail =
@@ -113,7 +113,10 @@ function checkRevision(revision: unknown): readonly Fault[] {
   return checkRevisionNumber(revision).map(({ detail }) => ({ pointer: '/revision', detail }));
 }
 
-/** The contract has validators only for whole bodies, so this borrows that of a transaction. */
+/**
+ * Validates `marks`, a client's labels for a revision. The contract has validators only for whole bodies, so the labels
+ * are wrapped in a dummy transaction.
+ */
 function findMarkFaults(marks: unknown): readonly Fault[] {
   if (marks === undefined) return [];
   const faults = checkTransaction({ writes: [{ action: 'delete', objectId: 'plan', revision: 1, marks }] });

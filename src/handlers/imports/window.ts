@@ -21,13 +21,13 @@ export interface PendingAnswer {
 
 interface Entry {
   bytes: number;
-  /** Undefined until it is known. */
+  /** The line's answer; undefined while the line is being written. */
   text: string | undefined;
 }
 
 const chunkBytes = 65_536;
 const blankLine = new Uint8Array([0x0a]);
-/** Time after which other requests get a turn. */
+/** Time after which the import yields to the event loop. */
 const turnMs = 5;
 
 /**

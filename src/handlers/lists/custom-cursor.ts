@@ -1,6 +1,7 @@
 /**
- * The cursor of a list that is sorted by a custom field. It has the sort key and the ID of the page's last plan. A value
- * can be longer than a cursor may be. Then the plan's revision stands in for the key, which is read from that revision.
+ * The cursor of a list that is sorted by a custom field. It has the sort key and the ID of the page's last plan. A
+ * value can be longer than a cursor may be. Then the plan's revision stands in for the key, which is read from that
+ * revision.
  */
 import { earlierForms } from '../../es/entry-forms.ts';
 import type { FoundPlans, PlanPlace } from '../../es/lists/plans.ts';
@@ -13,10 +14,13 @@ import { decodeValues, encodeCursor, foreignCursor } from '../cursor.ts';
 import { findRevision } from '../revisions.ts';
 import type { CustomOrder } from './custom.ts';
 
-/** That of `Position` in the contract. */
+/** The maximum length of a cursor, from the contract's schema `Position`. */
 const maxCursorLength = 2_048;
 
-/** A rebuild of an earlier index changes the keys and their order, so it ends the list. */
+/**
+ * Names the list that a cursor is valid for. Rebuilding an index of 1.5.0 changes the sort keys and their order, so the
+ * name changes, too, which invalidates earlier cursors.
+ */
 const toList = ({ name, order, forms }: CustomOrder) =>
   `plans by custom.${name} ${order}${forms === earlierForms ? ' in an earlier index' : ''}`;
 
@@ -56,7 +60,7 @@ export async function decodeCustomPlace(
   );
 }
 
-/** Of a list, Elasticsearch takes the value that comes first in the order. It compares keys as UTF-8. */
+/** Calculates a plan's sort key as Elasticsearch does: of several values, the first in the order, by UTF-8 bytes. */
 function findSortKey(
   custom: Readonly<Record<string, FieldValue | FieldValue[]>>,
   { name, order, forms }: CustomOrder,

@@ -48,7 +48,7 @@ const readOrder = (text: string, forms: EntryForms): CustomOrder =>
 
 /** Conditions that differ only in the value are alternatives. */
 function compileConditions(texts: readonly string[], forms: EntryForms): Query[] {
-  // The contract allows only texts that can be read.
+  // The contract's schema ensures that `readCondition` can parse every text.
   const conditions = texts.flatMap((text) => readCondition(text) ?? []);
   return [...Map.groupBy(conditions, toEntry)].flatMap(([entry, ofField]) =>
     Array.from(Map.groupBy(ofField, ({ sign }) => sign).values(), (alternatives) =>

@@ -5,9 +5,9 @@ import { findCorrection } from './meant.ts';
 
 export interface ListPage extends FoundPlans {
   readonly counted: FoundPage['counted'] & {
-    /** The corrected text, if the page is for that. */
+    /** The search text with its typos corrected, if the page shows the results for that text. */
     readonly meant?: string;
-    /** If there are no plans at all: the conditions that none meets even alone. */
+    /** If the list is empty: the conditions that match no plan even on their own. */
     readonly unmatched?: Condition[];
   };
 }

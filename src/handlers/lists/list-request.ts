@@ -27,7 +27,7 @@ export interface ListRequest {
   readonly order: ListOrder;
   readonly page: PlanPageBounds;
   readonly counts: Counts;
-  /** Whether to try a text that finds nothing with its typos corrected. */
+  /** Whether to retry with typos corrected if the search text finds nothing. */
   readonly corrects: boolean;
 }
 

@@ -4,7 +4,10 @@ import { correctionSurcharge } from '../../limits/weights.ts';
 import type { Client, Context } from '../context.ts';
 import { chargedTo } from '../limits.ts';
 
-/** Returns what a text that has found nothing probably means. An anonymous caller is charged first. Throws `Failure`. */
+/**
+ * Corrects the typos in a search text that has found nothing. This counts extra toward an anonymous caller's rate
+ * limit. Throws `Failure`.
+ */
 export function findCorrection(
   context: Context,
   { principal, signal }: Client,

@@ -7,7 +7,10 @@ import type { InsuredContext } from '../seam.ts';
 import { findPage } from './find-page.ts';
 import type { ListRequest } from './list-request.ts';
 
-/** Like `findPage`, with the text read as a phrase. Its filters apply besides the request's own. Throws `Failure`. */
+/**
+ * Like `findPage`, but first parses `q` into filters, such as a metal level for "gold". Those apply in addition to the
+ * request's own filters. Throws `Failure`.
+ */
 export async function findPageByPhrase(context: InsuredContext, request: ListRequest) {
   const { client, filter, shopper, page } = request;
   if (filter.q === undefined) return findPage(context, request);
@@ -22,7 +25,8 @@ export async function findPageByPhrase(context: InsuredContext, request: ListReq
   const findCounties = await context.insurance.loadCountyFinder();
   const read = readPhrase(filter.q, vocabulary, {
     thisYear: findNow().getFullYear(),
-    // A list has one place. The request's ZIP code replaces one that was chosen for a city.
+    // A list has only one location, so a place in the text must agree with the request's county, and a typed ZIP code
+    // with the request's. A ZIP code that was only inferred from a city gives way to the request's.
     findCounties: (words) =>
       findCounties(words).filter(
         ({ county, zipCode }) =>
@@ -48,7 +52,7 @@ export async function findPageByPhrase(context: InsuredContext, request: ListReq
       },
     }),
   });
-  // `unmatched` names the parameters of the request.
+  // `unmatched` lists request parameters, so a county that came from the text is reported as `q`.
   const unmatched = found.counted.unmatched?.map((name) =>
     name === 'county' && shopper === undefined ? 'q' : name,
   );

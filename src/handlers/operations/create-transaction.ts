@@ -30,7 +30,7 @@ export const createTransaction: Handlers<InsuredContext>['createTransaction'] = 
   const common = {
     ...author,
     statedByClient: { changeSet: crypto.randomUUID(), ...author.statedByClient },
-    // No other write has a scope of one value, so its keys never meet these.
+    // Only transactions have a `scope` with exactly one value, so their keys cannot collide with those of other writes.
     idempotency:
       key === undefined ? undefined : toIdempotency(key, principal, [caller.all], JSON.stringify(body)),
   };
@@ -48,7 +48,8 @@ export const createTransaction: Handlers<InsuredContext>['createTransaction'] = 
     const possible = results.flatMap((result) =>
       'refused' in result ? [] : { ...result, facts: joinFacts(facts, result.facts) },
     );
-    // Ask Redis even if a write is refused: it knows the faults of the others, and whether this request has succeeded before.
+    // Ask Redis even if a write is refused: it knows the faults of the others, and whether this request has succeeded
+    // before.
     const isDryRun = query.isDryRun || possible.length < writes.length;
     const outcome = await transact(
       context.store,
@@ -72,7 +73,7 @@ export const createTransaction: Handlers<InsuredContext>['createTransaction'] = 
 
 const hasUndo = ({ body }: Request): boolean => body.writes.some(({ action }) => action === 'undo');
 
-/** A small request that reads stored plans can cause much work, so it counts as a search meanwhile. */
+/** Prepares the writes. Reading stored plans can be much work for a small request, so that takes a search slot. */
 async function prepare(preparation: Preparation, request: Request) {
   const { context, caller } = preparation;
   const readsPlans = preparation.updatesBenchmark || request.body.writes.some(readsPlan);

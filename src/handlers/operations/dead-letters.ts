@@ -19,7 +19,7 @@ function toSummary(letter: StoredDeadLetter): Summary {
   const { id, reason, attempts, firstMs, lastMs, storedMs, plan, revision } = letter;
   return {
     deadLetterId: id,
-    // Only dead letters of these queues are stored.
+    // The cast is safe because dead letters are stored only for the queues that the contract lists.
     queue: letter.queue as Summary['queue'],
     reason,
     attempts,

@@ -24,13 +24,13 @@ const lineEnd = '}\n';
 
 /**
  * `GET` and `HEAD /v1/exports`. Reads the plans by revision, up to the newest revision at the start. A plan that is
- * changed meanwhile moves up, so none is sent twice. A page is read only when the client has taken the one before, and
- * for HEAD none. Exports yield to other requests.
+ * changed meanwhile gets a revision beyond that, so none is sent twice. A page is read only when the client has taken
+ * the one before, and for HEAD none. Exports yield to other requests.
  *
- * With marks, the last line contains the end and its reason. Without them, the stream fails if Redis stays unreachable,
- * and the server cuts the connection instead of ending the answer. HTTP/1.0 has no sign for that: an answer ends with its
- * connection. So the end of each page is held back until the next one, and an export that is cut between two pages ends
- * within a line.
+ * With `hasMarks`, checkpoint lines (marks) follow the pages, and the last one says why the export ended. Without them,
+ * the stream fails if Redis stays unreachable, and the server cuts the connection instead of ending the answer.
+ * HTTP/1.0 cannot signal that: an answer ends with its connection. So the end of each page is held back until the next
+ * one, and an export that is cut between two pages ends within a line.
  */
 export const exportPlans: Handlers<Context>['exportPlans'] = async (request, context) => {
   const { query, principal } = request;
@@ -44,7 +44,9 @@ export const exportPlans: Handlers<Context>['exportPlans'] = async (request, con
     query.hasMarks ? `${JSON.stringify({ token: encodeExportPosition({ head, after }), ...more })}\n` : '';
 
   let held = '';
-  /** Returns the text that can be sent, without the last characters if they show that a line is complete. */
+  /**
+   * Without marks, holds back the final `}\n` until the next call, so that a truncated export does not look complete.
+   */
   const hold = (text: string): string => {
     if (query.hasMarks) return text;
     const sent = held + text.slice(0, -lineEnd.length);
@@ -112,7 +114,7 @@ export const exportPlans: Handlers<Context>['exportPlans'] = async (request, con
   return { status: 200, headers: { 'change-token': encodePosition(head) }, body };
 };
 
-/** @param plan in its canonical form, which begins with `_org` */
+/** @param plan canonical JSON. Its first member, which `readMember` cannot read, is always `_org`. */
 function isSelected(plan: string, { state, planYear }: Selection): boolean {
   const allows = (name: string, values: readonly unknown[] | undefined) =>
     values === undefined || values.includes(readMember(plan, name));
@@ -128,14 +130,14 @@ async function readStart(store: Store, from: string | undefined): Promise<Export
   const newest = await readHead(store);
   if (from === undefined) return { head: newest, after: '0' };
   const position = decodeExportPosition('from', from);
-  // The position is invalid if its change does not exist, or was lost when the store was rewound.
+  // The position is invalid if its change does not exist, or was lost when Redis went back to an earlier state.
   if (Number(position.head) <= Number(newest)) return position;
   throw new Failure('malformed-parameter', 'This position is unknown. Start over without `from`.');
 }
 
 /** If a turn of the event loop takes longer, the process is serving other requests. */
 const busyMs = 3;
-/** The pause, as a multiple of that time, and its maximum. */
+/** A busy process pauses an export for this multiple of the event loop's delay, up to `maxPauseMs`. */
 const pauseFactor = 4;
 const maxPauseMs = 100;
 

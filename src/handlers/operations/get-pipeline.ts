@@ -21,7 +21,7 @@ import type { Context } from '../context.ts';
 export const getPipeline: Handlers<Context>['getPipeline'] = async (_request, context) => {
   const { store, identity, waits, nodes } = context;
   waits.look();
-  // First, because it can take two seconds, by which the other figures would be old.
+  // Ask Elasticsearch first: it can take two seconds, after which the other figures would be stale.
   const elasticsearch = await nodes.read();
   const [numbers, pauses, durability, clock, settings] = await Promise.all([
     readPipeline(store),

@@ -16,7 +16,7 @@ const revalidating = /(?:^|,)[ \t]*(?:no-cache|max-age=0+)[ \t]*(?:,|$)/i;
 export const getPlan: Handlers<Context>['getPlan'] = (request, context) => {
   const { params, query, headers, principal } = request;
   if (query.asOf !== undefined) {
-    // Elasticsearch reads no fractions of seconds before 1970.
+    // Clamp to 1970, because Elasticsearch cannot parse earlier times with fractions of a second.
     return getPlanAsOf(Math.max(Date.parse(query.asOf), 0), request, context);
   }
   if (principal.isAnonymous) return getPublicPlan(request, context);
@@ -30,7 +30,7 @@ export const getPlan: Handlers<Context>['getPlan'] = (request, context) => {
   return plan instanceof Promise ? answerTo(plan, headers, context) : answerWith(plan, headers, context);
 };
 
-/** Reads past the cache, so that a crawler cannot evict the plans that signed-in callers use. */
+/** Bypasses the cache for anonymous callers, so that a crawler cannot evict the plans that signed-in callers use. */
 async function getPublicPlan(request: Requests['getPlan'], context: Context) {
   const { params, headers, principal } = request;
   using _slot = acquireSlot(context, 'searches', request);
@@ -41,7 +41,7 @@ async function getPublicPlan(request: Requests['getPlan'], context: Context) {
   const copy = plan && toPublicCopy(plan);
   if (plan === undefined || copy === undefined) return answerWith(plan, headers, context);
   context.counts.cacheRead(plan.status);
-  // No tag stands for this copy, so each one fails in `If-Match`, and none gives 304.
+  // The copy without custom fields equals no revision, so every ETag fails in `If-Match`, and none gives 304.
   if (Array.isArray(readTags(headers['if-match']))) {
     const detail =
       'Without a token, you get this plan without its custom fields, so no ETag matches. Send a token, or leave out `If-Match`.';
@@ -51,7 +51,7 @@ async function getPublicPlan(request: Requests['getPlan'], context: Context) {
   return { status: 200, headers: fields, body: new Json<Plan>(copy.body) } as const;
 }
 
-/** Reads the plan as it was at a time in milliseconds; `NaN` if the client sent none. */
+/** Reads the plan as it was at a time in milliseconds, which is `NaN` if `asOf` could not be parsed. */
 async function getPlanAsOf(atMs: number, request: Requests['getPlan'], context: Context) {
   const {
     params: { objectId },

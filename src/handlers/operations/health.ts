@@ -11,7 +11,10 @@ export const getLiveness: Handlers<Context>['getLiveness'] = async () => ({
   body: { status: 'ok' },
 });
 
-/** `GET /readyz`. Needs no engine once the process was ready, because each of them serves some requests alone. */
+/**
+ * `GET /readyz`. Once ready, the process stays ready if Redis or Elasticsearch is down, because each of them can serve
+ * some requests without the other.
+ */
 export const getReadiness: Handlers<Context>['getReadiness'] = async (_request, context) => {
   if (context.stopping.aborted) {
     const detail = 'This instance is shutting down; use another.';

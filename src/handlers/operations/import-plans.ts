@@ -13,7 +13,7 @@ import { requireOwnStore, toAuthor } from '../writes.ts';
 
 /** Redis syncs concurrent writes to disk together: 256 lines in flight are 50 % faster than 64. */
 const inFlight = { lines: 256, bytes: 2 * 1_048_576 };
-/** No line is in flight yet while these are read, so the same reservation covers them. */
+/** Limits for `Prefer: read-ahead`. No line is in flight yet, so the memory reserved for `inFlight` covers these. */
 const ahead = { lines: 1_000, bytes: inFlight.bytes };
 
 /** `POST /v1/imports` */
@@ -55,7 +55,7 @@ export const importPlans: Handlers<Context>['importPlans'] = async (request, con
       request.signal.throwIfAborted();
       return lines;
     } catch {
-      // Only a lost connection makes the body fail. There is no response yet, whose end would free the slot.
+      // Only a lost connection makes the body fail. Free the slot here, because no response stream exists yet to do so.
       await end();
       throw disconnected();
     }

@@ -91,15 +91,15 @@ type Given = Omit<
   'limit' | 'cursor' | 'sort' | 'include' | 'facets' | CustomParameter
 >;
 
-/** Converts the parameters to what plans have. A list may have commas, except of names. */
+/** Converts query parameters to a filter. `state` and `metalLevel` may be comma-separated lists. */
 function toFilter(query: Given): PlanFilter {
   const { planType, state, metalLevel, county, zipCode, age, tobaccoAge, premiumMax, ...given } = query;
   return {
-    // Without a member of `PlanFilter`, a parameter would be ignored.
+    // Fails to compile if a parameter is missing from `PlanFilter`, and so would be ignored.
     ...(given satisfies { readonly [Name in Exclude<keyof typeof given, keyof PlanFilter>]: never }),
     ...(planType !== undefined && { planType: [planType] }),
     ...(state !== undefined && { state: splitList('state', state).map(toCode) }),
-    // A facet's value may itself have a comma.
+    // Also keep the unsplit values, because a value from a facet may itself contain a comma.
     ...(metalLevel !== undefined && {
       metalLevel: [...new Set([...metalLevel, ...splitList('metalLevel', metalLevel)])],
     }),
@@ -131,7 +131,7 @@ function splitList(name: string, texts: readonly string[]): string[] {
   throw new Failure('malformed-parameter', `${name} has more than ${maxValues} values.`);
 }
 
-/** Plans may also have codes that `states.ts` lacks. */
+/** Returns a state's postal code. Any two letters are accepted, because plans may have codes that `states.ts` lacks. */
 function toCode(state: string): string {
   const code = toState(state) ?? (/^[a-z]{2}$/i.test(state) ? state : undefined);
   if (code !== undefined) return code;
@@ -156,7 +156,7 @@ function refuseContradictions(query: Requests['listPlans']['query']): void {
     ],
     [isCost(sort) && people === 0, `To sort by ${sort}, add county and age.`],
     [sort === 'relevance' && query.q === undefined, 'To sort by relevance, add a search text as q.'],
-    // `objectId` is the default, and also the order of ties.
+    // `sort=objectId` is allowed with `customSort`, because it is the default, and also breaks ties.
     [
       query.customSort !== undefined && sort !== 'objectId',
       'A list has one order. Send either sort or customSort.',
@@ -188,7 +188,7 @@ async function withPlans(
     });
     return plan === undefined ? summary : `${summary.slice(0, -1)},"plan":${(copy ?? plan).body}}`;
   });
-  // `items` comes first.
+  // `items` is the first property, so the first `[]` in the text is its placeholder.
   const text = JSON.stringify({ items: [], ...more }).replace('[]', () => `[${texts.join(',')}]`);
   return { body: new Json(text), hidesCustom: copies.some((copy) => copy !== undefined) };
 }
@@ -201,7 +201,7 @@ function decodePlace(order: ListOrder, cursor: string): PlanPlace {
   const isById = order === 'objectId';
   const isByText = order.includes('plan');
   const isValue = (value: unknown, index: number): value is PlanPlace[number] => {
-    // The plan has no such name, or the index is about to be rebuilt.
+    // A text sort value is null if the plan lacks that field, or if the index has yet to be rebuilt.
     if (index === 0 && isByText && value === null) return true;
     if (index === 0 && !isByText && !isById) return Number.isFinite(value);
     return typeof value === 'string' && value.length <= maxValueLength && value.isWellFormed();

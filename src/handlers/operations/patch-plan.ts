@@ -9,7 +9,10 @@ import type { InsuredContext } from '../seam.ts';
 
 type Body = Requests['patchPlan']['body'];
 
-/** Never recommend the same body as a merge patch, which would drop the items that its lists omit. */
+/**
+ * Hints for error messages. They must not suggest resending the same body as a merge patch, which would drop the list
+ * items that the body omits.
+ */
 const advice = {
   toReplaceRates: 'send only the premiums, as application/merge-patch+json',
   toRemove:

@@ -1,4 +1,4 @@
-/** The operations below `/v1/elastic`, which answer as if Elasticsearch had one index with the caller's plans. */
+/** The operations under `/v1/elastic`, which answer as if Elasticsearch had one index with the caller's plans. */
 
 import { Failure } from '../../lib/failure.ts';
 import { nextTurn } from '../../lib/in-turns.ts';
@@ -41,8 +41,8 @@ export const countPlanIndex = (request: Requests['countPlanIndex'], context: Con
   });
 
 /**
- * `POST /v1/elastic/_msearch`, also below `/plans`. The searches run one after another, so one slot is enough for them.
- * The protocol layer has counted each of them toward the rate.
+ * `POST /v1/elastic/_msearch`, also under `/plans`. The searches run one after another, so one slot is enough for them.
+ * The protocol layer has counted each of them toward the rate limit.
  */
 export const multiSearch = (request: Requests['multiSearch'], context: Context) =>
   respond<Schemas['PlanSearchResults']>(request, context, async (reader) => {
@@ -74,8 +74,9 @@ export const getPlanIndex = (request: Requests['getPlanIndex'], context: Context
 });
 
 /**
- * A refused search fails alone, because Searchkit hides the body of a failed response. A failure that may pass, such as
- * 503, fails the whole request, because clients retry only then. So does any failure with `filter_path`, which could hide it.
+ * Answers one search of `_msearch`. An invalid search gets its own error item, because Searchkit hides the body of a
+ * failed response. A temporary failure, such as 503, fails the whole request, because clients retry only then. With
+ * `filter_path`, which could hide an error item, every failure fails the whole request.
  */
 async function answerOneOfMany(
   reader: Reader,

@@ -1,4 +1,4 @@
-/** Plans by their IDs below `/v1/elastic`. They come from Redis, so a write is there at once, as in Elasticsearch. */
+/** `_doc` and `_mget` of `/v1/elastic`. They read from Redis, so they see a write at once, as in Elasticsearch. */
 import { inGroups } from '../../lib/groups.ts';
 import { nextTurn } from '../../lib/in-turns.ts';
 import type { Json, JsonObject } from '../../lib/json/value.ts';

@@ -1,4 +1,4 @@
-/** The operations for scrolls and points in time below `/v1/elastic`. */
+/** The operations for scrolls and points in time under `/v1/elastic`. */
 import type { Requests } from '../../routes/generated/handlers.ts';
 import type { Context } from '../context.ts';
 import { readOptions } from '../plan-search/options.ts';

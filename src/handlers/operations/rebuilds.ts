@@ -46,7 +46,7 @@ export const startRebuild: Handlers<Context>['startRebuild'] = async ({ principa
     return problem('rebuild-running', { detail, headers: { location } });
   }
   const rebuild = await readRebuild(store, id);
-  // Redis was rewound meanwhile.
+  // Redis has meanwhile gone back to an earlier state, and lost the request.
   if (rebuild === undefined) throw new Failure('unavailable', 'The rebuild was lost. Request it again.');
   return { status: 202, headers: { location }, body: describe(rebuild) };
 };

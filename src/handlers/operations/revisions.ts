@@ -27,7 +27,7 @@ export const listRevisions: Handlers<Context>['listRevisions'] = async (request,
   const caller = toCaller(context, principal);
   using _slot = acquireSlot(context, 'searches', request);
   const { ancestorsOf, hasLinks = ancestorsOf !== undefined } = query;
-  // A client may name a revision that does not exist yet.
+  // Wait for at most the newest revision, because a client may name one that does not exist yet.
   const token =
     ancestorsOf === undefined
       ? decodeChangeToken(headers['change-token'])
@@ -41,7 +41,7 @@ export const listRevisions: Handlers<Context>['listRevisions'] = async (request,
     if ((await readIndexing(context.store, caller, plan)) === undefined) return notFound();
   }
   const path = `/v1/plans/${encodeURIComponent(plan)}/revisions`;
-  // During an upgrade, the next request may reach a process that does not know the parameter.
+  // Omit `hasChangeSets=false` from the link: during an upgrade, an older process may not know the parameter.
   const next = toNext(path, { ...query, hasChangeSets: query.hasChangeSets || undefined }, cursor);
   const summaries = items.map((item) => ({
     ...toSummary(item, query.hasChangeSets),
@@ -55,7 +55,7 @@ export const listAllRevisions: Handlers<Context>['listAllRevisions'] = async (re
   const { query, headers } = request;
   const { objectId, changeSet, isSingle, operation, actor, person } = query;
   using _slot = acquireSlot(context, 'searches', request);
-  // Whoever undoes a change set must not get only a part of it.
+  // For a change set, wait until the history has all writes so far, so that an undo does not miss part of it.
   const token =
     changeSet === undefined ? decodeChangeToken(headers['change-token']) : await readHead(context.store);
   const { items, cursor } = await findPage(context, request, 'revisions', {
@@ -128,7 +128,7 @@ export const getBase: AllHandlers<Context>['getBase'] = async (request, context)
 
 type Requested = Requests['getRevision']['query'];
 
-/** The schemas of released clients have none of the facts. */
+/** Picks the optional properties of a revision. They are opt-in, because the schemas of older clients lack them. */
 function pickRequested({ actorName, ...links }: Facts, { hasLinks, hasNames }: Requested): Facts {
   return pickFacts({ ...(hasLinks && links), ...(hasNames && { actorName }) });
 }
@@ -154,7 +154,7 @@ async function findAncestors(
   return { items, cursor: next === undefined ? undefined : encodeCursor(list, `${next}`) };
 }
 
-/** @param list what its cursors are valid for */
+/** @param list the name of the list, to which its cursors are bound */
 async function findPage(
   { search, searchTimeoutMs }: Context,
   { query, signal }: Requests['listRevisions' | 'listAllRevisions'],
@@ -182,7 +182,7 @@ async function openPeriod(
   return {
     sinceMs: from === undefined ? undefined : toMs('from', from),
     atMs: to === undefined ? undefined : toMs('to', to) - 1,
-    // A later page has only older revisions than the first, which has waited for them.
+    // Only the first page waits for the history to catch up. Later pages have only older revisions.
     ...('cursor' in query && query.cursor !== undefined
       ? await findHistoryScope(context.store, caller)
       : await openHistory(context, caller, token, signal)),
@@ -193,6 +193,6 @@ function toMs(name: string, time: string): number {
   const ms = Date.parse(time);
   if (Number.isNaN(ms))
     throw new Failure('malformed-parameter', `Write \`${name}\` like 2026-03-01T00:00:00Z.`);
-  // Elasticsearch reads no fractions of seconds before 1970.
+  // Clamp to 1970, because Elasticsearch cannot parse earlier times with fractions of a second.
   return Math.max(ms, 1);
 }

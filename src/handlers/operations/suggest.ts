@@ -4,11 +4,12 @@ import { type Context, toCaller } from '../context.ts';
 import { acquireSlot, chargedTo } from '../limits.ts';
 import { findCorrection } from '../lists/meant.ts';
 
-/** How many spellings of each name are read. */
+/** How many times `limit` names are fetched, because several may be spellings of the same name. */
 const spellings = 5;
 
 /**
- * Returns the first `limit` names, each once: in its most frequent spelling, whatever its case, spaces and Unicode form.
+ * Returns the first `limit` names, each once: in its most frequent spelling, whatever its case, spaces and Unicode
+ * form.
  */
 export function unite(names: readonly string[], limit: number): string[] {
   const found = new Map<string, string>();

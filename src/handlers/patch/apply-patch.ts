@@ -21,7 +21,7 @@ interface Terms {
   readonly caller: Caller;
   readonly maxBytes: number;
   readonly strict: boolean;
-  /** How the caller can do what this patch cannot. */
+  /** Hints for error messages, on how to make the changes that this kind of patch cannot. */
   readonly advice: {
     readonly toReplaceRates: string;
     readonly toRemove: string;

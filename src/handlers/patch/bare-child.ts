@@ -1,4 +1,6 @@
-/** A patch is always a part of the whole plan. People often send only the service or the cost share that they mean. */
+/**
+ * A patch must have the structure of the whole plan, but people often send only the service or cost share to change.
+ */
 import { tree } from '../../es/generated/tree.ts';
 import { findRoute, nodes } from '../../es/paths.ts';
 import { findSchema, listRelationsOfType } from '../../es/plan-schema.ts';
@@ -10,7 +12,7 @@ export function adviseOnBareChild(patch: JsonObject, plan: JsonObject): string |
   const relations = guessRelations(patch, plan);
   if (relations.length === 0 || relations.includes(tree.relation)) return undefined;
   const bodies = relations.map(showInPlan).join(' or ');
-  // As a merge patch, the same body would drop the other items of a list.
+  // The message names the content type, because as a merge patch, the body would drop the other items of a list.
   return `The patch looks like one object of a plan. Put it in its place, and send that as application/json: ${bodies}.`;
 }
 

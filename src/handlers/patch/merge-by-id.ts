@@ -85,10 +85,13 @@ function mergeItem(list: Json[], depth: number, item: Json, merging: Merging): v
   }
 }
 
-/** The contract allows no more. */
+/** The contract's limit on the network tiers in a list. */
 const maxTiers = 10;
 
-/** A plan may list a network tier twice, and the values of one must not go into the other when they are sent back. */
+/**
+ * Whether the list already has a network tier with all these values. A plan may list the same tier twice, and when a
+ * client sends both back, the second must not be merged into the first.
+ */
 function isRepeated(tier: JsonObject, list: readonly Json[]): boolean {
   const values = Object.entries(tier);
   return list
@@ -96,7 +99,7 @@ function isRepeated(tier: JsonObject, list: readonly Json[]): boolean {
     .some((each) => isObject(each) && values.every(([name, value]) => member(each, name) === value));
 }
 
-/** Returns what identifies an item without an `objectId` in its list: its identity, or else all of it. */
+/** Returns the key of a list item without an `objectId`: its `tier`, or else its whole content. */
 function keyOf(item: Json): string {
   return canonical((isObject(item) ? readIdentity(item) : undefined) ?? item);
 }

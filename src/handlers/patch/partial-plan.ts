@@ -4,7 +4,7 @@ import { checkPlan } from '../../routes/generated/validators.js';
 import { mergeById } from './merge-by-id.ts';
 
 export class UnclearRates extends Error {
-  /** Into the patch. */
+  /** The JSON pointer of the rates in the patch. */
   readonly pointer: string;
 
   constructor(problem: string, index?: number) {
@@ -16,7 +16,7 @@ export class UnclearRates extends Error {
 /**
  * Returns the plan's rates with those of a patch merged into them.
  *
- * @throws {UnclearRates} with the stored entries that are in the way
+ * @throws {UnclearRates} with the stored entries that conflict with the patch
  */
 export type PatchRates = (plan: Plan, patch: readonly Premium[]) => Premium[];
 
@@ -33,7 +33,8 @@ export function mergePartialPlan(
 ): JsonObject {
   const merged = mergeById(plan, parts);
   if (premiums === undefined) return merged;
-  // Only valid rates can be matched. Others stand in for the stored ones, so that the caller's check names their faults.
+  // Only valid rates can be merged. Invalid ones replace the stored rates, so that the caller's validation reports
+  // them.
   const stated = { ...merged, premiums };
   const invalid = [stated, merged].find((each) => checkPlan(each).length > 0);
   if (invalid !== undefined) return invalid;

@@ -6,16 +6,16 @@ import type { Translation } from './translation.ts';
 
 /** The aggregations of a search, or those inside of another one. */
 export interface Aggregations {
-  /** Has the property `aggs`, unless there are none. */
+  /** The input for the compiler: `{ aggs }`, or `{}` if there are no aggregations. */
   readonly sent: JsonObject;
-  /** The client's name of each → the one under which it is sent, because the compiler allows only plain names. */
+  /** Maps the client's name of each aggregation to a generated one, because the compiler allows only plain names. */
   readonly sentNames: ReadonlyMap<string, string>;
   readonly read: (results: Schemas['SearchBuckets'] | undefined) => object;
 }
 
 export interface Aggregation {
   readonly sent: JsonObject;
-  /** What `typed_keys` puts before its name, if that is not its kind. */
+  /** The prefix that `typed_keys` adds to the name, such as `sterms`. Defaults to the aggregation's kind. */
   readonly type?: string;
   readonly read: (result: Result) => object;
 }
@@ -24,7 +24,7 @@ export interface AggregationPlace {
   readonly at: string;
   /** The path of the enclosing `nested`; empty outside of any. */
   readonly path: string;
-  /** Translates the aggregations inside. They may be about the objects at another path, or be sent several times. */
+  /** Translates the inner aggregations. `path` moves them to other objects, and `copies` is how often they are sent. */
   readonly translateInner: (options?: { readonly path?: string; readonly copies?: number }) => Aggregations;
 }
 
@@ -35,7 +35,7 @@ export type TranslateAggregation = (
   place: AggregationPlace,
 ) => Aggregation | undefined;
 
-/** Converts what all buckets have. */
+/** Converts the properties that every bucket has: its count and its inner aggregations. */
 export const readBucket = (
   inner: Aggregations,
   { docCount = 0, aggregations }: Pick<Result, 'docCount' | 'aggregations'>,

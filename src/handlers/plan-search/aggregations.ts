@@ -14,7 +14,7 @@ export const translatedAggregations = [...kinds.keys()];
 /** An inner aggregation with such a name would replace a property of its bucket. */
 const bucketProperties = ['key', 'key_as_string', 'doc_count', 'from', 'to'];
 
-/** A search or an aggregation, which has its aggregations under either name. */
+/** A search or an aggregation, which may contain aggregations as either `aggs` or `aggregations`. */
 interface Holder {
   readonly aggs?: Json | undefined;
   readonly aggregations?: Json | undefined;

@@ -15,7 +15,7 @@ export function findOversized(body: Json): Fault | undefined {
   const visit = (value: Json | undefined): Fault | undefined => {
     if (++values > maxValues)
       return { pointer: '', detail: `exceeds the limit of ${maxValues} JSON values in a search` };
-    // A character may have a length of two. The exact limits are checked later.
+    // One character can take two UTF-16 code units. The exact limits are checked later.
     if (typeof value === 'string' && value.length > 2 * searchBounds.characters)
       return { pointer: '', detail: `must have at most ${searchBounds.characters} characters` };
     if (typeof value !== 'object' || value === null) return undefined;

@@ -3,7 +3,7 @@ import { isObject, type Json, type JsonObject } from '../../lib/json/value.ts';
 
 export const nothing = (): JsonObject => ({ bool: { must_not: [{ match_all: {} }] } });
 
-/** Matches if all clauses do. As for a text without words, no clauses match nothing. */
+/** Matches if all clauses do. An empty list matches nothing, like a text without words. */
 export const allOf = (must: JsonObject[]): JsonObject =>
   must.length > 1 ? { bool: { must } } : (must[0] ?? nothing());
 
@@ -21,7 +21,10 @@ export function bestOf(should: JsonObject[], tieBreaker: Json = 0): JsonObject {
 export const someOf = (should: JsonObject[], minimum: number): JsonObject =>
   should.length > 1 && minimum > 1 ? { bool: { should, minimum_should_match: minimum } } : anyOf(should);
 
-/** Front ends write a `term` for each ticked value. Among alternatives without scores, one `terms` means the same. */
+/**
+ * Merges `term` clauses on the same field into one `terms`. Front ends send a `term` for each checked facet value. The
+ * result is equivalent only for alternatives whose scores are not used.
+ */
 export function mergeTicks(
   alternatives: readonly JsonObject[],
   noteOrigin: (merged: JsonObject) => JsonObject,

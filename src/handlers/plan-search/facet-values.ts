@@ -5,7 +5,10 @@ import { toValue } from '../search/spellings.ts';
 import type { Field } from './fields.ts';
 import type { Translation } from './translation.ts';
 
-/** Searchkit writes a lowercase letter as `[aA]`, escapes some signs, and lets words precede a longer text. */
+/**
+ * Matches the regular expression that Searchkit sends for a search within a facet, such as `[lL][aA].*` for "la".
+ * Searchkit escapes some punctuation, and starts a longer text with `([a-zA-Z]+ )+?` to allow words before it.
+ */
 const searchkitPattern =
   /^(\(\[a-zA-Z\]\+ \)\+\?)?((?:\[[a-z][A-Z]\]|\\[^a-zA-Z\d]|[^a-z[\]{}()*+?.\\|])+)\.\*$/;
 

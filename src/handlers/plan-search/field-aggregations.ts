@@ -24,7 +24,7 @@ import { listItems, type Translation } from './translation.ts';
 interface Given {
   readonly at: string;
   readonly field: Field;
-  /** Its options, apart from the field. */
+  /** The aggregation's options, except `field`. */
   readonly options: JsonObject;
   readonly inner: Aggregations;
 }
@@ -32,7 +32,7 @@ interface Given {
 interface Kind {
   readonly options: readonly string[];
   readonly ignored?: IgnoredOptions;
-  /** In its result, `sent` has only the options. */
+  /** Translates the aggregation. The returned `sent` has only its options, to which `ofField` adds the rest. */
   readonly translate: (translation: Translation, given: Given) => Aggregation;
 }
 
@@ -73,7 +73,7 @@ function ofField(name: string, kind: Kind): TranslateAggregation {
   const supported = ['field', ...kind.options];
   return (translation, given, place) => {
     const { at } = place;
-    // An option that is absent has no property, so none is undefined.
+    // The cast is safe because `readOptions` omits absent options instead of setting them to undefined.
     const { field: written, ...options } = readOptions(
       translation,
       given,
@@ -90,7 +90,10 @@ function ofField(name: string, kind: Kind): TranslateAggregation {
   };
 }
 
-/** Refuses a list's field outside of `nested`, where a reader would take the counts of its items for those of plans. */
+/**
+ * Reads the field of an aggregation. A field in a list, such as `benefits.code`, is refused outside of `nested`,
+ * because users would mistake the counts of list items for counts of plans.
+ */
 export function readAggregatedField(
   translation: Translation,
   written: Json | undefined,
@@ -98,7 +101,7 @@ export function readAggregatedField(
 ): Field | undefined {
   const field = readField(translation, written, member(at, 'field'));
   const list = field && findList(field.name, path);
-  // Whether a list itself is missing is a question about its owner.
+  // The list itself is allowed: `missing` on `benefits` counts plans, not list items.
   if (list === undefined || list === written) return field;
   const remedy = `put it in the aggs of {"nested":{"path":"${list}"}}, and use reverse_nested to count plans`;
   translation.fault(at, `is about a list; ${remedy}`);
@@ -207,7 +210,10 @@ function translateDateHistogram(translation: Translation, given: Given): Aggrega
   return withBounds(translation, { ...given, options }, 'date');
 }
 
-/** A histogram is sent as ranges, so it needs bounds. Without `hard_bounds`, a first search asks for its extent. */
+/**
+ * A histogram is sent as ranges, so it needs bounds. Without `hard_bounds`, it is first sent as a probe, which only
+ * asks for the lowest and highest value (the extent).
+ */
 function withBounds(
   translation: Translation,
   { at, options, inner }: Given,

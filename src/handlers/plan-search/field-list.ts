@@ -30,8 +30,8 @@ const fixedFields = [...fixedPaths]
 const wholeMapPaths = [...mapPaths, attributesMap].filter((path) => isWholePath(`${path}.NAME`));
 
 /**
- * Returns the selected fields of the contract, and then those of the organization. Every plan must have been indexed with
- * the `entryForms`. Throws `Failure`.
+ * Returns the selected fields of the contract, and then those of the organization. Every plan must have been indexed by
+ * 1.6.0 or later (see `entryForms` in `es/indexed-fields.ts`). Throws `Failure`.
  */
 export async function listSearchableFields(
   search: Search,
@@ -66,7 +66,10 @@ function isSelected(selection: Selection, path: string): boolean {
   return inner !== undefined && inner.includes === undefined;
 }
 
-/** Returns alternatives for the entries that may be selected, so that a rare name is found among any number of others. */
+/**
+ * Returns queries for the keys of a map that the selection may include. Only the most used keys are listed, so
+ * filtering first lets a rare key be found among any number of others.
+ */
 function matchEntries(selection: Selection, mapPath: string, map: string): Query[] {
   const patterns = selection.includes?.all ?? [];
   const toBeginning = (pattern: string) => pattern.replace(/\*.*/s, '');

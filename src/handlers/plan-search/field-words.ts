@@ -15,7 +15,7 @@ import type { Translation } from './translation.ts';
 
 export interface SearchedField extends Field {
   readonly boost: number;
-  /** A label is one whole value in any case, such as `planType`. */
+  /** A `label`, such as `planType`, is compared as a whole value, ignoring case. */
   readonly comparedAs: 'words' | 'label' | 'exact';
 }
 
@@ -24,15 +24,15 @@ export interface Words {
   readonly translation: Translation;
   /** The pointer of the object with the options. */
   readonly at: string;
-  /** Whether the client wrote only the text there. */
+  /** Whether the client wrote only the text instead of an object, as in `{ match: { planName: 'gold' } }`. */
   readonly isShorthand?: boolean;
-  /** Whether it is one of several required texts of a clause, each of which may match somewhere else. */
+  /** Whether this is one of several required texts of a clause, each of which may match in a different field. */
   readonly isOneOfSeveral?: boolean;
   readonly query: string | number | boolean;
   readonly operator: 'or' | 'and';
-  /** With `minimum_should_match`, for the operator `or`. */
+  /** Returns how many words must match. Set if the operator is `or` and the clause has `minimum_should_match`. */
   readonly countRequired?: CountRequired | undefined;
-  /** Whether it may be simplified, because it is no filter. */
+  /** Whether the clause is scored rather than a filter, and so may be simplified (`simplifications.ts`). */
   readonly isScored?: boolean | undefined;
   readonly slop?: Json | undefined;
   /** `fuzziness` and `prefix_length`, if typos are allowed. */
@@ -41,7 +41,7 @@ export interface Words {
 
 export type SearchField = (words: Words, field: SearchedField) => JsonObject;
 
-/** Two of these that differ only in case belong to different things. */
+/** The fields that hold IDs, which are always compared case-sensitively. */
 const identifiers = ['_id', '_org', tree.id];
 
 /** Chooses the comparison that people expect from Elasticsearch's default mapping, where only `.keyword` is exact. */
@@ -78,14 +78,14 @@ export const matchWords: SearchField = (words, field) => {
   if (field.comparedAs === 'words' && countsWords(words))
     return combineWords(words, matchEachWord(words, field));
   const { typos, countRequired } = words;
-  // Only words between spaces are counted, so a single one, such as "x-ray", needs all of its parts.
+  // `minimum_should_match` counts words between spaces, so a single word such as "x-ray" needs all of its tokens.
   const operator = countRequired && splitWords(words).length === 1 ? 'and' : words.operator;
   const query = toOperand(words, field);
   if (typeof query !== 'string') return toLeaf('match', words, field, { query });
   if (field.comparedAs === 'words') return toLeaf('match', words, field, { query, operator, ...typos });
   if (field.comparedAs === 'exact') return toLeaf('match', words, field, { query, ...typos });
   const whole = toLeaf('term', words, field, toWholeValue(query, field));
-  // A fuzzy clause counts each letter in another case as a typo.
+  // Keep the case-insensitive `term`, too, because a fuzzy clause counts each difference in case as a typo.
   return typos ? bestOf([whole, toLeaf('match', words, field, { query, ...typos })]) : whole;
 };
 
@@ -104,7 +104,7 @@ export const matchPhrase: SearchField = (words, field) => {
   });
 };
 
-/** The index also replaces these letters, which have no accent to remove. */
+/** Letters that the index folds to ASCII, although they have no accent to remove. */
 const plainLetters = new Map(
   Object.entries({ ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', đ: 'd', ð: 'd', þ: 'th', ł: 'l', ı: 'i' }),
 );
@@ -126,7 +126,7 @@ export const matchUnfinishedWords: SearchField = (words, field) => {
 export const matchUnfinishedPhrase: SearchField = (words, field) =>
   orBeginning(allOf(listUnfinished(words, field, matchPhrase)), words, field);
 
-/** The numbers and dates in a custom field have no words, so they match if they begin with the whole text. */
+/** Adds a `prefix` alternative for numbers and dates in a custom field, which are not indexed as words. */
 function orBeginning(clause: JsonObject, words: Words, field: SearchedField): JsonObject {
   const value = String(words.query);
   const mayBeNumber = field.type === 'any' && field.comparedAs === 'words' && /^[\d.-]+$/.test(value);
@@ -138,8 +138,8 @@ const indexedWord = /\p{N}[\p{L}\p{N},]*|\p{L}[\p{L}\p{M}\p{N}'’]*/gu;
 
 /**
  * Returns a clause for a text's last word, which may be incomplete, and one for the words before it. Elasticsearch
- * would complete a phrase only with the first 50 words that fit in a dictionary, which all organizations share. So here
- * that word is a wildcard, which tries every word, and counts toward the limits on patterns.
+ * would complete a phrase only with the first 50 matching words in the term dictionary, which all organizations share.
+ * So here the last word is a wildcard, which tries every word, and counts toward the limits on patterns.
  */
 function listUnfinished(
   words: Words,
@@ -175,7 +175,7 @@ function toWholeValue(text: string, { comparedAs }: SearchedField): JsonObject {
 function toLeaf(kind: string, words: Words, field: SearchedField, given: JsonObject): JsonObject {
   const { translation, at, isShorthand } = words;
   const options = field.boost === 1 ? given : { ...given, boost: field.boost };
-  // The client calls its text `query`, so no pointer may end with `value`.
+  // Record the origin for error messages. The client wrote `query`, so a fault must not point to our option `value`.
   if (isShorthand || 'value' in options) translation.derived(field.at, options);
   else translation.copied(at, options, field.at === at ? undefined : field.written);
   return translation.derived(field.at, { [kind]: { [field.name]: options } });

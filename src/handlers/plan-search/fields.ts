@@ -13,15 +13,15 @@ import { readOnlyEntry } from './options.ts';
 import type { Translation } from './translation.ts';
 
 export interface Field {
-  /** Its name for the compiler. */
+  /** The field's name for the compiler. */
   readonly name: string;
-  /** Its name in the request, which may end with a `.keyword` that the index does not need. */
+  /** The field's name in the request, which may end with a `.keyword` that the index does not need. */
   readonly written: string;
   readonly type: NonNullable<ReturnType<typeof findType>>;
   readonly at: string;
 }
 
-/** The fields that the compiler knows, although no plan has them. */
+/** Internal fields that the compiler knows, but a plan's JSON lacks, each with what to use instead. */
 const remediesOfInternalFields = new Map([
   ['planId', 'write objectId'],
   ['relation', 'leave it out, because all hits are plans'],
@@ -55,7 +55,10 @@ export function readField(
   return { name, written, type, at };
 }
 
-/** Returns a field for a clause that compares values. An attribute keeps its `.keyword`, which rules out other spellings. */
+/**
+ * Returns a field for a clause that compares values. An attribute keeps its `.keyword`, which asks for the literal text
+ * rather than an equal value, such as the same instant in another time zone.
+ */
 export const toComparedField = (field: Field): Field =>
   field.name.startsWith(`${attributesMap}.`) && findType(field.written) !== undefined
     ? { ...field, name: field.written }
@@ -71,10 +74,12 @@ export function readFieldAndOperand(translation: Translation, given: Json, at: s
   return field && { field: toComparedField(field), operand };
 }
 
-/** Returns the `path` of a `nested`, or the plan's own if it is no text, which the schema then refuses. */
+/** Returns the `path` of a `nested`. A value that is not a string gives '' here, and the schema refuses it later. */
 export const readPath = (given: Json | undefined): string => (typeof given === 'string' ? given : '');
 
-/** Returns the path of the innermost list on the way from the objects at `path` to a field; undefined if there is none. */
+/**
+ * Returns the path of the innermost list on the way from the objects at `path` to a field; undefined if there is none.
+ */
 export function findList(field: string, path: string): string | undefined {
   const { relation } = splitPath(field);
   if (relation === undefined) return undefined;

@@ -44,7 +44,7 @@ function movingToPath(kind: string): TranslateAggregation {
   };
 }
 
-/** Sends one `filter` for each clause, inside of one that matches everything. */
+/** Translates `filters` to one `filter` aggregation per clause, inside an outer `filter` that matches everything. */
 function translateFilters(
   translation: Translation,
   given: Json,

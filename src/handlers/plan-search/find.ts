@@ -1,4 +1,4 @@
-/** Runs a search below `/v1/elastic`. The numbered steps are those of "Follow a search" in ARCHITECTURE.md. */
+/** Runs a search at `/v1/elastic`. The numbered steps are those of "Follow a search" in ARCHITECTURE.md. */
 import type { EntryForms } from '../../es/entry-forms.ts';
 import {
   closePointInTime,
@@ -26,11 +26,14 @@ export interface FindOptions {
   readonly hasTypedKeys?: boolean;
   /** The snapshot to search, if the request belongs to a scroll or a point in time. */
   readonly snapshot?: PagePosition;
-  /** For a page of a scroll, which has only as many hits as fit. */
+  /** Set for a page of a scroll. If its hits are too large, such a page is shortened instead of refused. */
   readonly scroll?: { readonly nowMs: number; readonly after?: readonly unknown[] | undefined };
 }
 
-/** Compiles the client's search with what is known so far. Throws `Failure('malformed-body')` if it is invalid. */
+/**
+ * Compiles the client's search with the findings of earlier attempts, such as the bounds of histograms. Throws
+ * `Failure('malformed-body')` if it is invalid.
+ */
 type Compile = (known: Earlier & { readonly forms?: EntryForms }) => PlanSearch;
 
 /** What the steps of one search share. */
@@ -41,7 +44,9 @@ interface Run {
   readonly isScroll: boolean;
 }
 
-/** Throws `Failure`, with `malformed-body` if the search is invalid, and `PointInTimeGoneError` for a given snapshot. */
+/**
+ * Throws `Failure`, with `malformed-body` if the search is invalid, and `PointInTimeGoneError` for a given snapshot.
+ */
 export async function find(reader: Reader, body: JsonObject, options: FindOptions = {}): Promise<Searched> {
   const { context, caller, budget } = reader;
   const { snapshot, scroll } = options;
@@ -69,7 +74,7 @@ export async function find(reader: Reader, body: JsonObject, options: FindOption
 
     // 5. Read the hits.
     const page = await readPage(reader, send, first, run.isScroll);
-    // A snapshot would lack the same revision again, so it is of no further use.
+    // A hit was omitted because its revision is unavailable. A retry in this snapshot would omit it again.
     if (page.omitted > 0 && snapshot !== undefined) throw new PointInTimeGoneError();
     if (page.omitted > 0 && reader.isFiltered)
       throw incomplete('the revision of a hit has been erased or is being replaced');
@@ -100,7 +105,10 @@ function createCompiler({ context, caller }: Reader, body: JsonObject, options: 
   };
 }
 
-/** Requires the fields that a search reads. If the index has custom values only in earlier forms, compiles it for those. */
+/**
+ * Checks that the index has the fields which a search reads. If the index stores custom fields in the format of 1.5.0,
+ * compiles the search again for that format.
+ */
 async function fitToIndex(
   { index, compile }: Run,
   search: PlanSearch,
@@ -113,7 +121,7 @@ async function fitToIndex(
   return fitting;
 }
 
-/** This snapshot ends with the request, so the request's slot also limits their number. */
+/** Opens a point in time that ends with the request. The limit on concurrent searches thus also limits these. */
 async function openOwnSnapshot({ context: { search } }: Reader): Promise<PagePosition & Disposable> {
   const groups = { hasTokens: search.fields.has('tokens'), hasEntryForms: search.fields.has('entryForms') };
   const pointInTime = await openPointInTime(search, cursorLifetimeMs);
@@ -121,7 +129,10 @@ async function openOwnSnapshot({ context: { search } }: Reader): Promise<PagePos
   return { ...groups, pointInTime, expiresAtMs: Date.now() + cursorLifetimeMs, [Symbol.dispose]: close };
 }
 
-/** The sender refuses a partial result in a snapshot, where later requests build on it, and if `filter_path` could hide it. */
+/**
+ * Returns the function that sends a search's requests. It refuses a partial result in a snapshot, where later requests
+ * build on it, and if `filter_path` could hide that the result is partial.
+ */
 function createSender(reader: Reader, snapshot: PagePosition | undefined): Send {
   const { owner, signal } = toBounds(reader);
   return async (request) => {
@@ -138,8 +149,9 @@ function createSender(reader: Reader, snapshot: PagePosition | undefined): Send 
 }
 
 /**
- * Sends a search for its first group of hits. In two cases, it compiles the search again and starts over: after asking for
- * the extents of histograms without bounds, and if the search is too costly, but has a simpler form.
+ * Sends a search for its first group of hits. In two cases, it compiles the search again and starts over: after asking
+ * for the lowest and highest values of histograms without bounds, and if the search is too costly, but has a simpler
+ * form.
  */
 async function sendFirst(run: Run, send: Send, search: PlanSearch, known: Earlier = {}): Promise<FirstGroup> {
   let next: Earlier;
@@ -152,13 +164,16 @@ async function sendFirst(run: Run, send: Send, search: PlanSearch, known: Earlie
     const mayShorten = error instanceof TooCostlyError && !run.isScroll && !run.reader.signal.aborted;
     const simplified = mayShorten ? search.shorten() : undefined;
     if (simplified === undefined) throw error;
-    // A simpler search may find other values, so the extents are forgotten.
+    // A simpler search may find other values, so the bounds of histograms must be probed again.
     next = { simplified };
   }
   return sendFirst(run, send, await fitToIndex(run, run.compile(next), next), next);
 }
 
-/** Returns warnings about names that the caller's plans lack. The search is still answered if that cannot be found out. */
+/**
+ * Returns warnings about custom fields, such as names that no plan of the caller has. If this check fails, the search
+ * is still answered.
+ */
 async function checkCustomNames(reader: Reader, { compilation, toWritten }: PlanSearch): Promise<string[]> {
   try {
     const advice = await adviseOnEntries(compilation, (query, clauses) =>

@@ -7,16 +7,16 @@ export type IgnoredOptions = Readonly<Record<string, readonly Json[] | 'any'>>;
 const words = {
   auto_generate_synonyms_phrase_query: [true],
   fuzzy_transpositions: [true],
-  // A value of the wrong type is always refused.
+  // Planbase refuses a value of the wrong type, whatever `lenient` says.
   lenient: 'any',
-  // Every word of the index is tried.
+  // Planbase always expands to every matching word of the index.
   max_expansions: 'any',
   zero_terms_query: ['none', 'NONE'],
 } as const;
 
 const days = { time_zone: ['UTC', 'Z', '+00:00'] } as const;
 
-// Every hit has its version.
+// `version` can have any value, because every hit includes `_version`.
 const hits = {
   explain: [false],
   seq_no_primary_term: [false],
@@ -25,9 +25,9 @@ const hits = {
 } as const;
 
 export const ignored = {
-  // The timeout is the operator's.
+  // `timeout` is ignored, because the server's configured timeout applies.
   search: { ...hits, profile: [false], timeout: 'any' },
-  // An unknown field or path is always refused.
+  // `ignore_unmapped` and `unmapped_type` have no effect, because an unknown field or path is always refused.
   innerHits: { ...hits, from: [0], ignore_unmapped: 'any' },
   nested: { ignore_unmapped: 'any' },
   sort: { unmapped_type: 'any' },
@@ -42,7 +42,7 @@ export const ignored = {
     execution_hint: 'any',
     min_doc_count: [1],
     shard_min_doc_count: [0],
-    // The result says how exact its counts are.
+    // `shard_size` is ignored, and `doc_count_error_upper_bound` in the result says how exact the counts are.
     shard_size: 'any',
     show_term_doc_count_error: [false],
   },

@@ -1,7 +1,8 @@
 /**
  * A second search highlights what the first cannot. All custom texts share one field of nested documents, so they need
- * inner hits. And without `require_field_match`, Elasticsearch would also mark the words of Planbase's own filters, such
- * as "plan." So this applies the compiled clauses for words to each wanted field, and only to the plans that were found.
+ * inner hits. And without `require_field_match`, Elasticsearch would also mark the words of Planbase's own filters,
+ * such as "plan." So the second search applies the compiled full-text clauses to each wanted field, and only to the
+ * plans that were found.
  */
 import type { Query } from '../../es/client.ts';
 import { measureHit } from '../../es/cost/hit-size.ts';
@@ -54,7 +55,7 @@ function listWordClauses(query: Query, entry = '', isInChild = false): WordClaus
   );
 }
 
-/** Returns the distinct clauses whose words are marked in a field, rewritten for the field of the index. */
+/** Returns the distinct clauses whose words should be highlighted, rewritten to search the index field `field`. */
 function toMarking(
   all: readonly WordClause[],
   { pattern, requiresFieldMatch }: LaterHighlight,
@@ -68,13 +69,16 @@ function toMarking(
       return source === 'custom' && field === wordsField ? skipTimestamps(renamed) : renamed;
     })
     .map((clause) =>
-      // A word is marked even if the others that its clause requires are in another field.
+      // Drop `operator`, so that a word is highlighted even if the other required words are in another field.
       JSON.stringify(clause, (name, value) => (name === 'boost' || name === 'operator' ? undefined : value)),
     );
   return [...new Set(texts)].map((text) => JSON.parse(text));
 }
 
-/** Custom fields with the same clauses and options share their inner hits, because each costs a search for each hit. */
+/**
+ * Returns the `nested` clauses that highlight custom fields. Fields with the same clauses and options share one
+ * `inner_hits`, because every `inner_hits` costs a search per hit.
+ */
 function toCustomClauses(all: readonly WordClause[], wanted: readonly LaterHighlight[]): Query[] {
   const searched = [...new Set(all.map(({ source }) => source))].filter((source) =>
     source.startsWith('custom.'),
@@ -143,7 +147,7 @@ function readHighlights({ highlight = {}, inner_hits = {} }: RawHit, warnings: s
       );
     for (const entry of hits.hits) {
       const texts = entry.highlight?.[wordsField];
-      // The names of an entry are its map and its path.
+      // The nested document's `name` is a pair such as ['custom', 'custom.tagline'], which ends with the path.
       if (texts !== undefined) entries.push([String([entry._source?.['name']].flat().at(-1)), texts]);
     }
   }

@@ -1,6 +1,7 @@
 /**
  * Reads plans at the revisions that matched a search. The index lags behind Redis, so a plan may have changed or been
- * deleted since. That revision then comes from the history, unless it has been erased. Each read checks the organization.
+ * deleted since. That revision then comes from the history, unless it has been erased. Each read checks the
+ * organization.
  */
 import type { Principal } from '../../auth/principal.ts';
 import { inGroups } from '../../lib/groups.ts';
@@ -22,7 +23,10 @@ export interface Reader {
   readonly isFiltered: boolean;
 }
 
-/** A call blocks Redis, and the first one is made before the sizes are known. A usual page still needs only one. */
+/**
+ * Bytes of plans to read in one Redis call. A call blocks Redis, and the first one is made before the sizes are known.
+ * A typical page still needs only one call.
+ */
 const bytesPerCall = 2 ** 19;
 
 /** The size of an earlier revision is unknown until it has been read, so only a few are read at a time. */
@@ -99,7 +103,10 @@ export async function countFitting(
   return fitting;
 }
 
-/** Yields the size of each revision in bytes, or 0 if it is gone. Reads earlier revisions only as far as they are asked for. */
+/**
+ * Yields the size of each revision in bytes, or 0 if it is gone. Reads earlier revisions only as far as they are asked
+ * for.
+ */
 async function* readSizes(
   { context, caller }: Reader,
   matched: readonly PlanRevision[],

@@ -11,7 +11,7 @@ const rulePattern = /^(?:(\d{1,3})<)?(-?\d{1,3})(%?)$/;
  * Reads `minimum_should_match`: a number or a percentage, which is negative for the clauses that may be missing. In
  * `2<75% 9<-3`, each rule is for more clauses than the number before it.
  *
- * @param at the pointer of the object that has it
+ * @param at the pointer of the object that contains the option
  */
 export function readMinimum(
   translation: Translation,

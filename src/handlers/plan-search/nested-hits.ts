@@ -1,4 +1,4 @@
-/** Turns the inner hits of joins into those of `nested` lists, with their content from the stored plan. */
+/** Converts the inner hits of joins to the shape of `nested` inner hits, with content from the stored plan. */
 import { tree } from '../../es/generated/tree.ts';
 import type { RawHit, RawHits } from '../../es/search-documents.ts';
 import { isObject, type JsonObject } from '../../lib/json/value.ts';
@@ -10,13 +10,13 @@ import type { PlanSearch } from './request.ts';
 import { indexName } from './search-lines.ts';
 import { type Selection, select, selectWithin } from './selection.ts';
 
-/** A property, and the position in it, which is 0 if it is no list. */
+/** A property, and the position in it, which is 0 if it is not a list. */
 interface Step {
   readonly field: string;
   readonly offset: number;
 }
 
-/** An object of a plan, and the way to it. */
+/** An object of a plan, and its path from the plan. */
 interface Located {
   readonly object: JsonObject;
   readonly steps: readonly Step[];
@@ -29,7 +29,7 @@ interface Within {
   readonly objectsById: ReadonlyMap<unknown, Located>;
 }
 
-/** @param plan at the revision of the hit and of all its inner hits */
+/** @param plan the plan at the revision of the hit and of all its inner hits */
 export function toInnerHits(search: PlanSearch, hit: RawHit, plan: JsonObject): object | undefined {
   if (hit.inner_hits === undefined) return undefined;
   const objectsById = new Map(locateObjects(tree, { object: plan, steps: [] }));
@@ -60,7 +60,7 @@ function convertLists(within: Within, lists: NonNullable<RawHit['inner_hits']>):
   return Object.fromEntries(entries);
 }
 
-/** The hits of a step on the way only carry those at the end of the path: see `compileNestedHits`. */
+/** For a path with several steps, returns only the inner hits of the last step: see `compileNestedHits`. */
 function listLastSteps(search: PlanSearch, { hits }: RawHits, name: string): RawHit[] {
   const { inner } = search.compilation;
   const nextName = name + nextStepMark;

@@ -1,4 +1,7 @@
-/** Reads the objects of a request. Only listed options get through, so a client cannot write the compiler's own. */
+/**
+ * Reads the objects of a request. Only listed options get through, so a client cannot set the compiler's internal
+ * options.
+ */
 import { isObject, type Json, type JsonObject } from '../../lib/json/value.ts';
 import { member } from '../search/compilation.ts';
 import { toNumber } from '../search/spellings.ts';

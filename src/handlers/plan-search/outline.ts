@@ -1,4 +1,7 @@
-/** A response is a small outline around values that are already serialized, so that no plan is parsed or copied for it. */
+/**
+ * An outline is a response object that may contain already serialized values, such as plans. Those are written out
+ * without being parsed or copied.
+ */
 import { Failure } from '../../lib/failure.ts';
 import { nextTurn } from '../../lib/in-turns.ts';
 import type { JsonPart } from '../../routes/answer.ts';
@@ -11,7 +14,7 @@ import {
   toGlobTest,
 } from './selection.ts';
 
-/** Joined, its parts are one JSON value. */
+/** One serialized JSON value, in chunks that are to be concatenated. */
 export class Serialized {
   readonly parts: readonly JsonPart[];
 
@@ -66,7 +69,7 @@ export async function filterOutline(
 /** One name in a path of `filter_path`, and those after it. */
 interface Step {
   readonly matches: (name: string) => boolean;
-  /** Whether it is `**`, which stands for any number of names. A single `*` stays within one. */
+  /** Whether the step is `**`, which matches any number of names. A single `*` matches within one name. */
   readonly repeats: boolean;
   readonly next: Step | undefined;
 }

@@ -21,7 +21,7 @@ export interface Place {
 export type TranslateClause = (translation: Translation, given: Json, place: Place) => JsonObject;
 
 export interface InnerHits {
-  /** Their name in the response. */
+  /** The name of the inner hits in the response. */
   readonly name: string;
   readonly path: string;
   readonly selection: Selection | undefined;
@@ -29,7 +29,7 @@ export interface InnerHits {
 }
 
 export interface Sort {
-  /** Has the property `sort`, unless there are no criteria. */
+  /** The input for the compiler: `{ sort }`, or `{}` if there are no criteria. */
   readonly sent: JsonObject;
   readonly fields: readonly Field[];
   /** Whether hits show their scores. */

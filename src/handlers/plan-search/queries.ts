@@ -70,7 +70,7 @@ function translateBool(translation: Translation, given: Json, place: Place): Jso
     const isScored = place.isScored === true && (name === 'must' || name === 'should');
     const written = translateEach(translation, bool[name], { ...place, isScored }, name);
     const areAlternatives = name === 'must_not' || (name === 'should' && (minimum ?? 1) <= 1);
-    // Inner hits have scores even in a filter.
+    // Merging changes scores, so it is skipped inside `nested`, whose inner hits have scores even in a filter.
     const clauses =
       areAlternatives && !isScored && place.path === ''
         ? mergeTicks(written, (merged) => translation.derived(member(place.at, name), merged))

@@ -1,6 +1,7 @@
 /**
- * Both query languages take plain words with escapes, phrases in quotation marks, or one word with wildcards. Any other
- * `query_string` goes to the parser. A `simple_query_string` with an operator is refused, so that it is never taken for a word.
+ * Translates `query_string` and `simple_query_string`. Both take plain words with escapes, phrases in quotation marks,
+ * or one word with wildcards. Any other `query_string` goes to the parser in `query-syntax.ts`. A `simple_query_string`
+ * with an operator is refused, so that it is never taken for a word.
  */
 
 import { member } from '../search/compilation.ts';
@@ -100,7 +101,7 @@ function inLanguage(language: Language): TranslateClause {
 /** Returns the texts to search for, and how; undefined if the query has anything that is not supported. */
 function parse(query: string, language: Language): { texts: string[]; search: SearchField } | undefined {
   const text = query.trim();
-  // This has the same positions as the text, but no escaped character can be taken for an operator.
+  // Mask the escaped characters, so that none is taken for an operator. All positions stay the same.
   const masked = text.replaceAll(/\\./gs, '__');
   const phrase = /"[^"]*"/g;
   if (masked.replaceAll(phrase, '').trim() === '') {

@@ -1,6 +1,6 @@
 /**
- * Parses the part of Lucene's query syntax that filters need. Searchkit's proxy lets a browser name only certain fields,
- * and finds those names as `[\w.-]+` directly before a colon. So every other way to name a field is refused.
+ * Parses the part of Lucene's query syntax that filters need. Searchkit's proxy lets a browser name only certain
+ * fields, and finds those names as `[\w.-]+` directly before a colon. So every other way to name a field is refused.
  */
 
 export type Occurrence = 'must' | 'should' | 'must_not';
@@ -17,7 +17,7 @@ interface Member {
   readonly syntax: Syntax;
 }
 
-/** Its message continues a sentence about the query. */
+/** The message has no subject, as in "ends too early", because it is shown after the query's JSON pointer. */
 export class QuerySyntaxError extends Error {
   override readonly name = 'QuerySyntaxError';
 }
@@ -130,7 +130,7 @@ function readGroup(tokens: Token[], scope: Scope): Syntax {
   return { kind: 'group', field: scope.field, members };
 }
 
-/** Elasticsearch searches for consecutive words as one text, unless an operator claims the last one. */
+/** Reads consecutive words as one text, as Elasticsearch does. A word before AND, OR, or `*` is not included. */
 function readRun(tokens: Token[], { field }: Scope): Syntax | undefined {
   const claims = (token?: Token) => token?.kind === 'and' || token?.kind === 'or' || token?.text === '*';
   let length = 0;

@@ -41,7 +41,8 @@ export async function readPage(
     }
     hits.push(...(await writeHits(reader, search, await addLaterHighlights(search, group, send, warnings))));
     count += group.length;
-    // In a snapshot, Elasticsearch appends the hit's position among the documents of all organizations.
+    // Drop the sort value that Elasticsearch appends in a snapshot: the hit's position among all organizations'
+    // documents.
     after = group.at(-1)?.sort?.slice(0, laterSearch.sort.length) ?? after;
     const size = Math.min(search.size - count, laterSearch.size);
     if (size === 0 || group.length < laterSearch.size || after === undefined) break;

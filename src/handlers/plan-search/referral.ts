@@ -1,13 +1,13 @@
-/** `POST /v1/search` gets no new features. So where it refuses a search that the other route answers, it says so. */
+/** `POST /v1/search` gets no new features. So if it refuses a search that `/v1/elastic` accepts, the error says so. */
 import { isObject, type Json } from '../../lib/json/value.ts';
 import { type Check, checkSearchRequest, type Fault } from '../../routes/generated/validators.js';
 import { addRemedies, planRoute } from '../search/remedies.ts';
 import { compilePlanSearch } from './request.ts';
 
-/** The search is never sent, and whether it is valid does not depend on its caller. */
+/** A placeholder caller. The search is never sent, and its validity does not depend on the caller. */
 const nobody = { all: false, org: undefined };
 
-/** Like `addRemedies`, but the first fault also names the other route, if that takes the same body. */
+/** Like `addRemedies`, but the first fault also names `/v1/elastic`, if that accepts the same body. */
 export function addRemediesAndReferral(
   faults: readonly Fault[],
   body: unknown,

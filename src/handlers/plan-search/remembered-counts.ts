@@ -1,7 +1,7 @@
 /**
- * The warnings about custom fields need counts of all the caller's plans, and so a second request to Elasticsearch. Those
- * counts rarely change, and Redis can tell far more cheaply that they have not: a count that was made while all of the
- * caller's writes were searchable holds until the next of those writes.
+ * The warnings about custom fields need counts of all the caller's plans, and so a second request to Elasticsearch.
+ * Those counts rarely change, and Redis can tell far more cheaply that they have not: a count that was made while all
+ * of the caller's writes were searchable holds until the next of those writes.
  */
 import type { Query } from '../../es/client.ts';
 import { countEach, type PageBounds } from '../../es/pages.ts';

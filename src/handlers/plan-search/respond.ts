@@ -1,4 +1,4 @@
-/** What all operations below `/v1/elastic` share: the slot, the budget, the headers, and `filter_path`. */
+/** What all operations at `/v1/elastic` share: the concurrency limit, memory budget, headers, and `filter_path`. */
 import { Failure } from '../../lib/failure.ts';
 import type { JsonObject } from '../../lib/json/value.ts';
 import { ownerOf } from '../../limits/shared-limit.ts';
@@ -21,12 +21,12 @@ type AnyRequest = Pick<SearchRequest, 'query' | 'principal' | 'accept' | 'signal
   Partial<Pick<SearchRequest, 'headers'>>;
 
 /**
- * Elastic's clients refuse a success without this header. So does the one with which Planbase searches, so every result
- * here comes from an engine that has sent exactly this value.
+ * Elastic's clients refuse a successful response without this header. Planbase searches with such a client, so every
+ * result here comes from an engine that has sent exactly this value.
  */
 export const productHeader = { 'x-elastic-product': 'Elasticsearch' };
 
-/** A longer response is sent in parts, and keeps its share of the budget for bodies until the client has read it. */
+/** A longer response is sent in parts, and keeps its share of the memory budget until the client has read it. */
 const maxJoinedLength = 1_000_000;
 
 // The body is parsed JSON.
@@ -41,7 +41,7 @@ export const toRefusal = (errors: readonly Fault[]): Failure =>
     },
   );
 
-/** Reads a part of a request that is no search. Throws `Failure('malformed-body')` if `read` adds a fault. */
+/** Reads a part of a request that is not a search. Throws `Failure('malformed-body')` if `read` adds a fault. */
 export function readOrRefuse<Result>(read: (translation: Translation) => Result): Result {
   const translation = new Translation({});
   const result = read(translation);
@@ -49,7 +49,10 @@ export function readOrRefuse<Result>(read: (translation: Translation) => Result)
   return result;
 }
 
-/** Takes a slot, waits for the write of a `Change-Token`, and answers with what `write` returns. */
+/**
+ * Takes a concurrency slot, waits until the write named by `Change-Token` is searchable, and answers with what `write`
+ * returns.
+ */
 export async function respond<Result>(
   request: AnyRequest,
   context: Context,
@@ -77,7 +80,7 @@ export async function respond<Result>(
   }
 }
 
-/** Releases the budget, or leaves that to the body. */
+/** Builds the response body, and releases the budget. A long body releases it only once it has been sent. */
 function toBody<Result>(parts: readonly JsonPart[], budget: ResponseBudget, isPretty: boolean): Json<Result> {
   const length = parts.reduce((sum, part) => sum + part.length, 0);
   if (length > maxJoinedLength) return new JsonInParts(parts, () => budget.release());

@@ -4,8 +4,9 @@ import type { Reservation, SharedLimit } from '../../limits/shared-limit.ts';
 const mebibyte = 2 ** 20;
 
 /**
- * The plans that a response reads are as many as a list with `include=plan` can have, so twenty hits always fit. Its text
- * may be longer, because inner hits and highlights repeat parts of them.
+ * Size limits for the plans that a response reads, and for its text. The first equals that of a list with
+ * `include=plan`, so twenty hits always fit. The text may be longer, because inner hits and highlights repeat parts of
+ * the plans.
  */
 const maxBytes = { plans: 20 * mebibyte, text: 30 * mebibyte };
 
@@ -17,16 +18,22 @@ const remedies = {
   text: 'Lower size, use a scroll, or ask for fewer inner_hits, buckets, or searches.',
 };
 
-/** Both are in memory while they wait, and again as they are sent. A plan also leaves the packets in which it has arrived. */
+/**
+ * How many times each byte is held in memory: once while it waits, and again as it is sent. A plan has a third copy in
+ * the network buffers in which it arrived.
+ */
 const copies = { plans: 3, text: 2 };
 
-/** Left of the organization's budget for the body of the request itself. */
+/** The part of the organization's memory budget that is set aside for the request's own body. */
 const requestBytes = mebibyte;
 
-/** Limits the size of one response, with all of its searches, and charges it to the budget for bodies. */
+/**
+ * Limits the size of one response, with all of its searches, and charges it to the process's memory budget for HTTP
+ * bodies.
+ */
 export class ResponseBudget {
   readonly #reservation: Reservation;
-  /** A larger response could never be reserved, so it must not be told to retry. */
+  /** The most that could ever be reserved. A larger response is refused as too large, since a retry cannot help. */
   readonly #affordableBytes: number;
   #used = { plans: 0, text: 0 };
   #reservedBytes = 0;
@@ -53,7 +60,8 @@ export class ResponseBudget {
         'malformed-parameter',
         `${subjects[kind]} ${Number((limit / mebibyte).toFixed(1))} MiB. ${remedy}`,
       );
-    // The plans also pay for their text in advance. Otherwise, several responses could each begin, and none finish.
+    // The memory reserved for the plans also covers the text made from them. If the text needed its own reservation,
+    // several responses could each begin, and none finish.
     const unpaid = copies[kind] * wanted - this.#reservedBytes;
     if (unpaid > 0 && !this.#reservation.grow(unpaid)) {
       throw new Failure(

@@ -13,27 +13,27 @@ export interface Searched {
   /** The answer to its first request, which has the total and the aggregations. */
   readonly found: FoundOnShards;
   readonly hits: readonly Serialized[];
-  /** How many hits cannot be shown. */
+  /** How many hits are left out because their revision is unavailable. */
   readonly omitted: number;
   /** The values by which the index has sorted the last hit. */
   readonly after: readonly unknown[] | undefined;
   /** Whether a scroll page has fewer hits than `size`, although more follow. */
   readonly isShortened: boolean;
-  /** Why the result is incomplete, or that of a simplified search. */
+  /** Warnings that the result is incomplete, or that the search was simplified. */
   readonly warnings: readonly string[];
   /** Probable mistakes in the search. */
   readonly advice: readonly string[];
 }
 
 export interface Written {
-  /** See `outline.ts`. */
+  /** The response body, which may contain already serialized values. See `outline.ts`. */
   readonly outline: object;
   readonly warnings: readonly string[];
   /** Further warnings, which come last, because the header has room for only a few. */
   readonly advice?: readonly string[];
 }
 
-/** Elasticsearch's number for a failure that is not that of one shard. */
+/** Elasticsearch's shard number for a failure that belongs to no particular shard. */
 const noShard = -1;
 
 /** Proxies refuse long headers. nginx allows 4 KB for all of them by default. */
@@ -88,7 +88,7 @@ function toShards(
 ): Schemas['PlanSearchShards'] {
   const { total, successful, skipped = 0, failed } = shards;
   const failures = [
-    // Elasticsearch's own text names indices and nodes, and may quote the compiled search.
+    // Replace Elasticsearch's own message, which names indices and nodes, and may quote the compiled search.
     ...(shards.failures ?? []).map(({ shard, reason }) => ({
       shard: shard ?? noShard,
       index: indexName,
@@ -102,14 +102,17 @@ function toShards(
   return { total, successful, skipped, failed, ...(failures.length > 0 && { failures }) };
 }
 
-/** Every search is sorted, to break ties, and Elasticsearch then gives no maximum. So it is known only from a first hit. */
+/**
+ * Elasticsearch returns no `max_score` for a sorted search, and every search here is sorted to break ties. So the
+ * maximum is known only if the page begins with the best hit.
+ */
 function findMaxScore({ search: { sort, from, after } }: PlanSearch, { hits }: FoundOnShards): number | null {
   const beginsWithBest =
     !from && after === undefined && Bun.deepEquals(sort[0], { _score: { order: 'desc' } });
   return beginsWithBest ? (hits.hits[0]?._score ?? null) : null;
 }
 
-/** Returns the value of `Warning` (RFC 7234 §5.5). The texts may have any names that the client has written. */
+/** Returns the value of `Warning` (RFC 7234 §5.5). The texts may contain client input, so they are sanitized. */
 export function toWarningHeader(warnings: readonly string[]): string {
   const distinct = [...new Set(warnings)];
   const texts = distinct.slice(0, maxWarnings).map((text) =>

@@ -1,7 +1,8 @@
 /**
- * A scroll reads a snapshot page by page. Its position is in its ID, so the same ID gives the same page again, and a client
- * can retry. Elasticsearch keeps the position on the server instead, so many programs send their first ID for every page.
- * That cannot be told from a retry, and would give them the second page forever. So the first ID can be repeated only once.
+ * A scroll reads a snapshot page by page. Its position is in its ID, so the same ID gives the same page again, and a
+ * client can retry. Elasticsearch keeps the position on the server instead, so many programs send their first ID for
+ * every page. That cannot be told from a retry, and would give them the second page forever. So the first ID can be
+ * repeated only once.
  */
 import type { RawHits } from '../../es/search-documents.ts';
 import { Failure } from '../../lib/failure.ts';
@@ -16,13 +17,15 @@ import { type Searched, type Written, writeResult } from './response.ts';
 import { findIn, readDurationMs, type Snapshot, seal, withNewSnapshot } from './snapshots.ts';
 
 /**
- * The content of a scroll's ID. During an upgrade, 1.6.0 may serve any page. It knows only `body` of these properties, and
- * copies the others into the next ID unchanged.
+ * The content of a scroll's ID. During an upgrade, 1.6.0 may serve any page. It knows only `body` of these properties,
+ * and copies the others into the next ID unchanged.
  */
 interface Scroll extends Snapshot {
   /** The scroll's search. */
   readonly body?: JsonObject;
-  /** A hash of the position in the first ID. A flag could not mark that ID, because 1.6.0 would copy it into the second. */
+  /**
+   * A hash of the position in the first ID. A flag could not mark that ID, because 1.6.0 would copy it into the second.
+   */
   readonly firstPosition?: string;
   /** The number of hits before this position. It is too low if 1.6.0 has served some of them. */
   readonly servedHits?: number;
@@ -84,7 +87,8 @@ function advance(scroll: Scroll, { search, found, hits, after, isShortened }: Se
   const hasRunOut = hits.length < search.size && !isShortened;
   return {
     ...scroll,
-    // Aggregations count toward the limits, so without them, the later pages could have a less simplified query.
+    // Later pages drop the aggregations, unless the search was simplified. Aggregations count toward the limits, so
+    // without them, a later page could get a less simplified query than the first.
     ...(search.simplified.size === 0 && { body: withoutAggregations }),
     ...(after && { after }),
     ...(scroll.after === undefined && { firstPosition: hashPosition(after) }),
@@ -105,8 +109,9 @@ function writeEmptyPage({ total, shards }: NonNullable<Scroll['end']>, id: strin
 }
 
 /**
- * Counts that an ID is about to deliver hits, if it is the scroll's first ID. Returns a warning the second time, and throws
- * `Failure('cursor-expired')` from then on. A client that has disconnected receives nothing, so its request does not count.
+ * Counts how often the scroll's first ID has returned hits. Returns a warning the second time, and throws
+ * `Failure('cursor-expired')` from then on. A client that has disconnected receives nothing, so its request does not
+ * count.
  */
 async function checkRepetition({ context, signal }: Reader, scroll: Scroll): Promise<string[]> {
   if (scroll.firstPosition !== hashPosition(scroll.after) || signal.aborted) return [];

@@ -26,7 +26,9 @@ const testsByType: Readonly<Record<Field['type'], (value: Json) => boolean>> = {
   any: (value) => isText(value) || Number.isFinite(value) || typeof value === 'boolean',
 };
 
-/** Returns a value for each criterion, and an ID. If the client gave no ID, all ties are skipped, as in Elasticsearch. */
+/**
+ * Returns a value for each criterion, and an ID. If the client gave no ID, all ties are skipped, as in Elasticsearch.
+ */
 export function readSearchAfter(translation: Translation, given: Json, { fields }: Sort): Json[] {
   if (fields.length === 0) {
     translation.fault(at, 'needs a sort; add one, such as ["_score"], from the first page on');
@@ -49,7 +51,7 @@ export function readSearchAfter(translation: Translation, given: Json, { fields 
   return given.length > fields.length ? given : [...given, afterAllIds];
 }
 
-/** @param compiled has, for each criterion, the number as which the index sorts what a hit shows as null */
+/** @param compiled the compiled sort, whose numbers for `missing` replace the nulls in `values` */
 export function toIndexedValues(
   values: readonly Json[],
   { fields }: Sort,

@@ -7,7 +7,7 @@ export const indexName = 'plans';
 
 const maxSearches = 10;
 
-/** These only choose how Elasticsearch arrives at the same result. */
+/** Header options that are ignored, because they do not change the result. */
 const ignoredOptions: readonly string[] = [
   'search_type',
   'preference',
@@ -24,7 +24,7 @@ export interface SearchLines {
 
 /** Returns undefined unless the lines are a permitted number of pairs. */
 function splitLines(text: string): string[] | undefined {
-  // With too many lines, this limit leaves an odd number.
+  // With too many lines, the limit of `split` leaves an odd number, which is refused below.
   const lines = text.trimEnd().split('\n', 2 * maxSearches + 1);
   return lines.length % 2 === 0 ? lines : undefined;
 }
@@ -61,7 +61,7 @@ function parseLine(line: string, number: number): JsonObject {
   });
   const rule = `Line ${number} must be one JSON object.`;
   if ('detail' in parsed) throw new Failure('malformed-body', `${rule} ${parsed.detail}`);
-  // It comes from `JSON.parse`.
+  // The cast is safe because the value comes from `JSON.parse`.
   const value = parsed.value as Json;
   if (!isObject(value)) throw new Failure('malformed-body', rule);
   return value;

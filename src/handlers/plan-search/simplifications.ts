@@ -1,13 +1,14 @@
 /**
- * A search box sends whatever is typed, and a refusal would replace a finished page with an error. So a search whose text
- * exceeds a limit is translated again in a simpler form, with a warning. Apart from typos, filters are never simplified.
+ * A search box sends whatever is typed, and a refusal would replace a page of results with an error. So a search whose
+ * text exceeds a limit is translated again in a simpler form, with a warning. Filters can lose their typo tolerance,
+ * but are never simplified otherwise.
  */
 import { hasCode, type OwnCode } from '../../lib/fault-code.ts';
 import type { Fallback } from '../../metrics/fallbacks.ts';
 import type { Fault } from '../../routes/generated/validators.js';
 
 export interface Simplification {
-  /** The code of the faults that it can remove. */
+  /** The code of the faults that this simplification can remove. */
   readonly code: OwnCode;
   readonly fallback: Fallback;
   readonly warning: string;
@@ -23,7 +24,10 @@ export const withoutBeginnings: Simplification = {
   fallback: 'whole-last-word',
   warning: 'The last word was matched only as a whole',
 };
-/** The longest phrases go first, because a short one beside them is probably the application's own condition. */
+/**
+ * Steps that turn phrases into required words. The longest phrases are given up first, because a short one beside them
+ * is probably the application's own condition.
+ */
 export const withoutPhrases = [80, 40, 20, 0].map((length) => ({
   code: 'long-phrase' as const,
   fallback: 'phrases-as-words' as const,
@@ -37,7 +41,7 @@ export const shortenings = [160, 80, 40, 20].map((length) => ({
   length,
 }));
 
-/** Those with one code are tried in this order. */
+/** Simplifications with the same fault code are tried in this order. */
 const all = [withoutTypos, withoutBeginnings, ...withoutPhrases, ...shortenings];
 
 /** The simplifications that apply to a search, each with the fault that has caused it. */
@@ -46,7 +50,7 @@ export type Simplified = ReadonlyMap<Simplification, string>;
 /**
  * Adds the next simplification for each kind of fault. Returns undefined if none can help.
  *
- * @param possible those that would change the search
+ * @param possible the simplifications that would change the search
  */
 export function simplifyFurther(
   applied: Simplified,
@@ -63,8 +67,8 @@ export function simplifyFurther(
 }
 
 /**
- * Like `simplifyFurther`, for a search that keeps all limits, but is too large to send. Typos go before any word does,
- * because they take far more memory.
+ * Like `simplifyFurther`, for a search that is within all limits, but is too large to send. Typo tolerance is dropped
+ * before the text is shortened, because it takes far more memory.
  */
 export function simplifyTooLarge(
   applied: Simplified,

@@ -1,6 +1,6 @@
 /**
- * Scrolls and points in time are cursors, like those of `POST /v1/search`. All their state is in their sealed IDs, so any
- * process can continue them. The process that has opened one closes it when nobody has renewed it in time.
+ * Scrolls and points in time are cursors, like those of `POST /v1/search`. All their state is in their signed IDs, so
+ * any process can continue them. The process that has opened one closes it when nobody has renewed it in time.
  */
 import { currentForms } from '../../es/entry-forms.ts';
 import { PointInTimeGoneError } from '../../es/search-documents.ts';
@@ -20,7 +20,7 @@ import { type Searched, type Written, writeResult } from './response.ts';
 
 export type SnapshotKind = 'scroll' | 'pit';
 
-/** Its `expiresAtMs` is the end of its hour. */
+/** A scroll or a point in time. `expiresAtMs` is its hard limit: one hour after it was opened. */
 export interface Snapshot extends Cursor {
   readonly openedAtMs: number;
   readonly keepAliveMs: number;
@@ -53,13 +53,15 @@ export async function unseal(
 ): Promise<Snapshot> {
   const key = await readCursorKey(context.store);
   const cursor = typeof id === 'string' && openCursor(key, { principal, caller, request: kind }, id);
-  // Only `seal` signs for these kinds.
+  // The signature is valid, and only `seal` signs the IDs of scrolls and points in time.
   if (cursor) return cursor as Snapshot;
   const detail = `must be the unchanged ID of a ${kind === 'pit' ? 'point in time' : kind} that the same user has opened`;
   throw toRefusal([{ pointer: at, detail }]);
 }
 
-/** Opens a snapshot, and closes it again if `use` fails, because the client then has no ID. Throws like `openFirstPage`. */
+/**
+ * Opens a snapshot, and closes it again if `use` fails, because the client then has no ID. Throws like `openFirstPage`.
+ */
 export async function withNewSnapshot(
   reader: Reader,
   keepAliveMs: number,
@@ -68,7 +70,8 @@ export async function withNewSnapshot(
   const { context, principal, caller } = reader;
   const scope = { org: caller.all ? undefined : caller.org, bounds: toBounds(reader) };
   const cursor = await readIndex(context, scope, async (index) => {
-    // Later searches may name any field, and by then the live index no longer shows which ones the snapshot has.
+    // Check the indexed fields now. Later searches may name any field, and by then the live index no longer shows which
+    // fields the snapshot has.
     await index.require({ newestFields: new Set(['the fields of a snapshot']) });
     const hasEntryForms = (await index.chooseForms()) === currentForms;
     const opened = await openFirstPage(context, principal, keepAliveMs + turnMs);
@@ -86,10 +89,10 @@ export async function withNewSnapshot(
   }
 }
 
-/** A search may wait about this long for its turn, which must not count as its client's pause. */
+/** Added to the keep-alive during a search, which may be queued for about this long. That wait is not idle time. */
 const turnMs = 60_000;
 
-/** Returns the new end of the snapshot. */
+/** Extends the snapshot's lifetime, and returns its new expiry time. */
 function renew(
   { context: { cursors, store } }: Reader,
   { slotId, expiresAtMs }: Snapshot,

@@ -1,4 +1,4 @@
-/** Translates a `query_string` with operators. Each condition on a list is about some item of its own. */
+/** Translates a `query_string` with operators. Each condition on a list may match a different item. */
 import type { JsonObject } from '../../lib/json/value.ts';
 import { bestOf, nothing } from './combinations.ts';
 import {
@@ -19,11 +19,11 @@ import { searchEach } from './word-clauses.ts';
 
 interface QueryString {
   readonly translation: Translation;
-  /** That of the text. */
+  /** The position of the query text in the request. */
   readonly place: Place;
   readonly operator: 'or' | 'and';
   readonly boost: number;
-  /** Returns the fields of the conditions that name none. It may warn, so it is called only for those. */
+  /** Returns the fields to search if a condition names none. It may add a warning, so it is called only then. */
   readonly listFields: () => SearchedField[];
 }
 
@@ -66,7 +66,7 @@ function translateCondition(
       at,
       `has several words for one exact value: ${query}; put OR between them, or quotation marks around them`,
     );
-  // Elasticsearch would leave out such a condition, and thereby loosen a filter.
+  // Refuse a condition without any word. Elasticsearch would drop it, and thereby loosen a filter.
   if (condition.kind !== 'range' && condition.kind !== 'pattern' && hasTexts && !hasWord(query))
     translation.fault(at, `has a condition without a word: "${query}"; leave it out`);
   const words = { translation, at, query, operator, isShorthand: true, isOneOfSeveral: true };

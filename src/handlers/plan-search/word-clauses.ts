@@ -29,7 +29,10 @@ import { listItems, type Translation } from './translation.ts';
 const maxFields = 10;
 const maxBoost = 1_000;
 
-/** These never include custom texts, because Searchkit's proxy forwards a browser's `filters` as a query string. */
+/**
+ * The fields to search if a clause names none. Custom fields are left out, because Searchkit's proxy forwards a
+ * browser's `filters` as a query string, which could then search them.
+ */
 const defaultFields = [
   'planName',
   'issuer',
@@ -50,7 +53,7 @@ const types = {
   phrase_prefix: { search: matchUnfinishedPhrase, combine: bestOf, allowsTypos: false },
 };
 type Type = keyof typeof types;
-// `Object.keys` forgets the names.
+// `Object.keys` loses the type of the keys.
 const typeNames = Object.keys(types) as [Type, ...Type[]];
 
 const matchOptions = [
@@ -71,7 +74,7 @@ export const wordClauses: Readonly<Record<string, TranslateClause>> = {
   match_bool_prefix: inOneField('bool_prefix', matchOptions),
   match_phrase_prefix: inOneField('phrase_prefix', phraseOptions),
   multi_match: translateMultiMatch,
-  // Without statistics of words, nothing distinguishes it from `cross_fields`.
+  // Scores here ignore term frequencies, so `combined_fields` is the same as `cross_fields`.
   combined_fields(translation, given, place) {
     const supported = ['query', 'fields', 'operator', 'minimum_should_match', 'boost'] as const;
     const options = readOptions(translation, given, place.at, supported, ignored.words);
@@ -145,7 +148,7 @@ function readWords(
   return { translation, at, isShorthand, isScored, query: text, operator, countRequired, slop, typos };
 }
 
-/** Returns as much of a typed text as the search can afford. A whole value is never shortened. */
+/** Shortens a text if the search is being simplified. A text that is only compared as a whole is never shortened. */
 export function fitText(translation: Translation, text: string, fields: readonly SearchedField[]): string {
   if (!fields.some(({ comparedAs }) => comparedAs === 'words')) return text;
   const shortest = shortenings.findLast((each) => text.length > each.length && translation.simplifies(each));
@@ -155,7 +158,7 @@ export function fitText(translation: Translation, text: string, fields: readonly
 
 const isBoost = (value: Json): value is number => typeof value === 'number' && value > 0 && value <= maxBoost;
 
-/** @param at the pointer of the object that has it */
+/** @param at the JSON pointer of the object that contains `boost` */
 export function readBoost(translation: Translation, given: Json | undefined, at: string): number {
   if (given === undefined || isBoost(given)) return given ?? 1;
   translation.fault(member(at, 'boost'), `must be a number above 0, and at most ${maxBoost}`);
@@ -195,9 +198,10 @@ export function readWeightedFields(
 }
 
 /**
- * Returns a clause for each field. That of a list's field is put in `nested` if its parts must match the same item. So
- * it is if the words may also be outside of the list: such a search box is about no particular item, and the compiler
- * must not take it for ambiguous beside a selected facet of that list.
+ * Returns a clause for each field. The clause for a field in a list is wrapped in `nested` in two cases:
+ * - It has several parts, which must match the same item.
+ * - The words may also match elsewhere, as in a search box over `planName` and `benefits.name`. Without `nested`, the
+ *   compiler would refuse that as ambiguous beside a facet filter on the same list.
  */
 export function searchEach(
   words: Words,
@@ -205,7 +209,7 @@ export function searchEach(
   search: SearchField,
   place: Place,
 ): JsonObject[] {
-  // The first has been counted with the clause itself.
+  // The first field has already been counted with the clause itself.
   if (fields.length === 0 || !words.translation.admit('clauses', place.at, fields.length - 1)) return [];
   const lists = fields.map(({ name }) => findList(name, place.path));
   const isSpread = words.isOneOfSeveral || lists.some((list) => list !== lists[0]);
@@ -218,7 +222,10 @@ export function searchEach(
 
 const isWholeMap = ({ name }: SearchedField): boolean => wholeMaps.includes(name);
 
-/** A text can become several clauses, such as a phrase and its unfinished word. With `custom.*`, one field must match them. */
+/**
+ * A text can become several clauses, such as a phrase and its unfinished word. With `custom.*`, this makes them all
+ * apply to the same custom field.
+ */
 function keepInOneField(query: JsonObject, field: SearchedField): JsonObject {
   const { bool } = query;
   if (!isWholeMap(field) || !isObject(bool)) return query;
@@ -229,7 +236,9 @@ function keepInOneField(query: JsonObject, field: SearchedField): JsonObject {
 /** Up to this many clauses, `cross_fields` scores each optional word by its best field. */
 const maxScoringClauses = 12;
 
-/** As in Elasticsearch's `cross_fields`, each word may be in any text, but another field must have the whole value. */
+/**
+ * As in Elasticsearch's `cross_fields`, each word may be in any text field. Other fields must match the whole query.
+ */
 function searchAcross(
   words: Words,
   fields: readonly SearchedField[],

@@ -1,7 +1,8 @@
 /**
  * Finds the parts of a valid search that can have no effect. Most are misplaced: they name a field that the objects in
- * their position never have, such as the `deductible` of a plan, which is in its `planCostShares`. So this walks the
- * request with the relations that are possible at each place. Required clauses, joins, and buckets narrow those.
+ * their position never have, such as the `deductible` of a plan, which is in its `planCostShares`. So this module walks
+ * the request, and tracks which relations (kinds of objects, such as `plan` or `benefit`) are possible at each place.
+ * Required clauses, joins, and buckets narrow that set.
  */
 
 import { tree } from '../../es/generated/tree.ts';
@@ -20,11 +21,11 @@ import { listNamedSource, readCriterion } from './result-options.ts';
 
 /** The objects that a part of a search is about. */
 interface Scope {
-  /** The relations that they can have. Never empty. */
+  /** The relations that the objects can have. Never empty. */
   readonly relations: Relations;
   /** The relation at which paths start. */
   readonly start: string;
-  /** The relations that match the query, but are no hits, because it does not ask for them. */
+  /** The relations that match the query, but are left out of the hits because the search does not ask for them. */
   readonly omitted?: Relations;
 }
 
@@ -53,7 +54,10 @@ export const toAdviceHeader = (advice: readonly Advice[]): string =>
 
 const enter = (relation: string): Scope => ({ relations: [relation], start: relation });
 
-/** A misplaced part would leave no relation. It leaves them all instead, so that no other part is blamed for it. */
+/**
+ * Narrows a scope to the `possible` relations. If none would remain, which happens with a misplaced part, the scope
+ * stays unchanged, so that no other part is blamed.
+ */
 function narrow(scope: Scope, possible: Relations): Scope {
   const relations = intersect(scope.relations, possible);
   return relations.length === 0 ? scope : { ...scope, relations };
@@ -72,7 +76,11 @@ function checkClause({ clause, at }: Part, scope: Scope): Advice[] {
   ];
 }
 
-/** One possible field is enough for a `multi_match`. But its writer may not know that a path rules out some others. */
+/**
+ * Checks each field of a `multi_match` that has a path among its fields. One applicable field is enough for the clause,
+ * but its author may not know that a path such as `benefits.name` limits the hits to plans, which rules out a child's
+ * field such as `name`.
+ */
 function checkBesidePath(clause: Clause, at: string, scope: Scope): Advice[] {
   const fields = clause.multi_match?.fields ?? [];
   if (fields.every((field) => splitPath(field).relation === undefined)) return [];
@@ -97,8 +105,8 @@ function checkBool(bool: Schemas['BoolClause'], at: string, outer: Scope): Advic
     const detail = 'requires a second value of a field that has only one; to allow either, use terms';
     advice.push({ pointer: contradiction.at, detail, isMisplaced: false });
   }
-  // Of two clauses that exclude each other, the later one is blamed. A named relation says best what the writer is
-  // looking for, and otherwise that is probably plans.
+  // Of two clauses that exclude each other, the one that ranks later is blamed. A clause that names a relation ranks
+  // first, because it says best what the author is looking for. Clauses that plans can match come next.
   const rank = ({ clause }: Part) => {
     if (findSelected(clause) !== undefined) return 0;
     return listPossible(clause, outer.start).includes(tree.relation) ? 1 : 2;
@@ -161,7 +169,7 @@ function checkSortAndSource(
   return advice;
 }
 
-/** Says how to get the objects that have a field, which the hits lack. */
+/** Returns advice on how to get a field that the hits lack. `holders` are the relations that have the field. */
 function findWayToShow(scope: Scope, holders: Relations): string {
   const omitted = intersect(holders, scope.omitted ?? []);
   if (omitted.length > 0) return `to find ${describe(omitted)}, too, set allRelations`;
@@ -203,7 +211,7 @@ function checkAggregations(all: Schemas['SearchAggregations'], within: string, s
   });
 }
 
-/** What a part of a search is after: fields, or the relation of the children that it joins. */
+/** What a part of a search refers to: fields, or the relation of the children that it joins. */
 interface Wanted {
   readonly fields?: readonly string[];
   readonly child?: string | undefined;
@@ -239,7 +247,10 @@ function findRemedy(scope: Scope, possible: Relations, { fields = [], child, isS
   return `put it in nested with the path ${toPath(first)}, or to find those objects themselves, leave out paths and conditions on plans`;
 }
 
-/** A plan's own copay is another amount than a service's, so both are offered. */
+/**
+ * Returns advice for a misplaced sort. A name such as `copay` can mean the plan's own amount or a service's, so the
+ * advice covers both.
+ */
 function findWayToSort(paths: readonly string[]): string {
   const { own, others } = Object.groupBy(paths, (path) => (findOwnAmount(path) ? 'own' : 'others'));
   const relations = others?.map((path) => splitPath(path).relation);

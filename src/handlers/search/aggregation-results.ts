@@ -9,7 +9,7 @@ import { toSentName } from './hidden-steps.ts';
 import { isProbe } from './input.ts';
 import { type GivenAggregation as Given, readAggregation } from './kinds.ts';
 
-/** A search at `/v1/search` never gets the properties that the contract lacks. */
+/** The result of an aggregation. The two properties beyond the contract never appear at `POST /v1/search`. */
 export type Result = Schemas['SearchAggregationResult'] & {
   /** For `min` and `max`: whether `value` is a date, in milliseconds. */
   readonly isDate?: true;
@@ -49,7 +49,7 @@ export function toAggregationResults(
 ): Schemas['SearchBuckets'] {
   return Object.fromEntries(
     Object.entries<Given>(given).flatMap(([name, each]) => {
-      // The documented shape.
+      // The cast follows Elasticsearch's documented response.
       const raw = found[toSentName(name)] as Raw | undefined;
       return raw === undefined ? [] : [[name, toAggregationResult(each, raw, details)]];
     }),
@@ -57,16 +57,16 @@ export function toAggregationResults(
 }
 
 function toAggregationResult(given: Given, raw: Raw, details: Details): Result {
-  // The documented shape of inner aggregations.
+  // Unwrap the aggregations that `hidden-steps.ts` has added. The casts follow Elasticsearch's documented response.
   const visible = raw[visiblePart] as Raw | undefined;
   const moved = (visible ?? raw)[movedPart] as Raw | undefined;
   if (moved !== undefined) return toAggregationResult(given, moved, details);
   const { kind, options } = readAggregation(given);
-  // A probe needs no sum, which could overflow.
+  // A probe only finds the bounds of a histogram, so its sum, which could overflow, is ignored.
   if (isProbe(options)) return toStats({ ...raw, sum: 0 });
   if (kind === 'stats') return toStats(raw);
   if (kind === 'percentiles') {
-    // The documented shape with `keyed: false`.
+    // The cast follows Elasticsearch's documented response for `keyed: false`.
     const { values } = raw as unknown as { values: { key: number; value: number | null }[] };
     // The value is computed: without rounding, 6720 may be 6720.000000000002.
     const round = (value: number | null) => value && Number(value.toPrecision(12));
@@ -97,7 +97,7 @@ function toAggregationResult(given: Given, raw: Raw, details: Details): Result {
   return { value, ...(isEstimate && { isEstimate }) };
 }
 
-/** A histogram has empty buckets only between others. */
+/** Converts the buckets of a histogram, without the empty ones at its start and end. */
 function toIntervals(given: Given, { buckets = [] }: Raw, minCount: number, details: Details): Bucket[] {
   const isFilled = ({ doc_count }: RawBucket) => doc_count > 0;
   return buckets
@@ -142,7 +142,7 @@ function toInnerResults(
 }
 
 function toStats(raw: Raw): Result {
-  // The documented shape. Without documents, the numbers are null.
+  // The cast follows Elasticsearch's documented response. Without documents, the numbers are null.
   const { count, min, max, avg, sum } = raw as {
     [Name in 'count' | 'min' | 'max' | 'avg' | 'sum']: number | null;
   };

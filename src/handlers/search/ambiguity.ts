@@ -14,7 +14,7 @@ import { type Clause, type LeafKind, readClause } from './kinds.ts';
 interface Condition {
   /** The relation of the items. */
   readonly list: string;
-  /** The whole path of its field; undefined for a join, which says that it is about one item. */
+  /** The whole path of the condition's field; undefined for a join, which is explicitly about one item. */
   readonly path: string | undefined;
   readonly isRange: boolean;
   readonly isNegated: boolean;
@@ -48,12 +48,15 @@ export function listSelectedLists(clause: Clause, start: string): string[] {
 
 function couldMeanOneItem(one: Condition, other: Condition): boolean {
   if (one.list !== other.list || (one.path ?? other.path) === undefined) return false;
-  // Each of these is about all items.
+  // A negated condition applies to all items of the list, so two of them are unambiguous.
   if (one.isNegated && other.isNegated) return false;
   return one.path !== other.path || narrowsRange(one, other) || narrowsRange(other, one);
 }
 
-/** Two values of one field ask for two items. But a range may get its other end, or an exception, in a second clause. */
+/**
+ * Whether `second` may add a bound or an exception to the range in `first`, as in `copay >= 10` and `copay < 20`. Other
+ * pairs of conditions on one field, such as two different codes, are taken to ask for two items.
+ */
 const narrowsRange = (first: Condition, second: Condition) =>
   first.isRange && (second.isRange || second.isNegated);
 

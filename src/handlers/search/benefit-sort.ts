@@ -1,4 +1,4 @@
-/** Sorts plans by a value of their benefits, on the copies that their own documents have. */
+/** Sorts plans by a value of their benefits, using the nested copies of the benefits in each plan's document. */
 import type { SortClause } from '../../es/client.ts';
 import { toCopySort } from '../../es/joins/benefit-copies.ts';
 import { type Compilation, member, type Schemas } from './compilation.ts';

@@ -1,7 +1,10 @@
 /**
- * A bucket of `linkedPlanServices.linkedService.name` has the services' own documents. In a plain index, it would have
- * the whole items of the list, so that the aggregations in it could also read their cost shares. An object that is in no
- * list stands for exactly one owner, so such an aggregation can move there without changing any count.
+ * Lets an inner aggregation read the fields of a parent object, which is called the owner here.
+ *
+ * A bucket of `linkedPlanServices.linkedService.name` contains the documents of the `linkedService` objects. In an
+ * ordinary index, it would contain whole items of `linkedPlanServices`, so that inner aggregations could also read
+ * their cost shares. An object that is not a list item corresponds one-to-one to its owner, so such an aggregation can
+ * run on the owners without changing any count.
  */
 import { tree } from '../../es/generated/tree.ts';
 import { mapValues } from '../../es/map-leaves.ts';
@@ -27,7 +30,7 @@ export function moveToOwners(
 
 function findOwner(given: GivenAggregation, from: string): string | undefined {
   const owners = listSoleOwners(from);
-  // An aggregation on a path moves there by itself.
+  // An aggregation whose field is a path already moves to the objects at that path.
   if (owners.length === 0 || findTarget(given, from) !== undefined) return undefined;
   const paths = (given.filter ? listNames(given.filter) : [readField(given) ?? []].flat()).map(resolvePath);
   const reachesAll = (start: string) =>
@@ -37,7 +40,7 @@ function findOwner(given: GivenAggregation, from: string): string | undefined {
   return reachesAll(from) ? undefined : owners.find(reachesAll);
 }
 
-/** Lists the relations above one, nearest first, up to the item of a list or the plan. */
+/** Lists the ancestors of a relation, nearest first, up to the first list item or the plan. A list item has none. */
 function listSoleOwners(relation: string): string[] {
   const [own, outer] = findRoute(relation, tree.relation).up;
   if (own === undefined || own.list) return [];

@@ -1,7 +1,7 @@
 /**
- * A search finds objects of every kind, and children never have a plan's fields. So they match a `must_not` on such a
- * field, fill its bucket for missing values, and follow the plans that are sorted by it. Earlier releases gave these
- * answers, so they stay, and get advice.
+ * `POST /v1/search` finds objects of every kind, and children never have a plan's fields. So children match a
+ * `must_not` on such a field, fill its bucket for missing values, and follow the plans that are sorted by it. Earlier
+ * releases gave these answers, so the results are unchanged, and the response only adds advice.
  */
 import { tree } from '../../es/generated/tree.ts';
 import { listValues, type Part, splitBool } from './clause-parts.ts';
@@ -33,7 +33,7 @@ const isOnlyPlans = (relations: Relations) =>
 const mixesPlans = (relations: Relations) => relations.includes(plan) && !isOnlyPlans(relations);
 const narrow = (relations: Relations, clause: Clause) => intersect(relations, listPossible(clause, plan));
 
-/** Whoever names the objects by their IDs knows whether these are plans. */
+/** Whether a clause requires certain IDs. Its author knows whether those are plans, and needs no advice. */
 function requiresIds(clause: Clause): boolean {
   if (clause.bool) return splitBool(clause.bool, '').required.some((part) => requiresIds(part.clause));
   const [field = ''] = listFields(clause);
@@ -44,7 +44,7 @@ function checkExclusions({ clause, at }: Part, outer: Relations): Advice[] {
   const relations = narrow(outer, clause);
   if (clause.bool === undefined || !mixesPlans(relations)) return [];
   const { required, choices, minChoices, excluded } = splitBool(clause.bool, member(at, 'bool'));
-  // Whoever excludes the plans themselves wants the children.
+  // A search that explicitly excludes plans is meant to find children.
   if (excluded.some((part) => findSelected(part.clause)?.includes(plan))) return [];
   const ofPlans = excluded.find((part) => isOnlyPlans(listPossible(part.clause, plan)));
   if (ofPlans !== undefined) return [toAdvice(ofPlans.at, 'lets through')];

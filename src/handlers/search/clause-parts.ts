@@ -1,4 +1,4 @@
-/** Reads the clauses of a request as its writer wrote them. */
+/** Helpers for reading the clauses of a request before they are compiled. */
 
 import { member, type Schemas } from './compilation.ts';
 import { type Clause, findTraits, readClause } from './kinds.ts';
@@ -42,7 +42,7 @@ export function listValues(clause: Clause): unknown[] {
   if (!findTraits(clause)?.hasValues) return [];
   const [given = []] = Object.values(readClause(clause).options);
   if (typeof given !== 'object' || Array.isArray(given)) return [given].flat();
-  // The contract's schema: an object with options.
+  // The contract's schema guarantees that this is an object with options.
   const { value, query, fuzziness, case_insensitive } = given as Readonly<Record<string, unknown>>;
   return fuzziness === undefined && case_insensitive !== true ? [value ?? query] : [];
 }

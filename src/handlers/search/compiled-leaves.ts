@@ -1,4 +1,7 @@
-/** A leaf is compiled as it is written, so that its faults point to the request's own names. This fits it to the index. */
+/**
+ * Adapts compiled leaves (clauses without inner clauses) to the index. A leaf is first compiled with the field names of
+ * the request, so that its faults point to what the client wrote.
+ */
 
 import type { Query } from '../../es/client.ts';
 import { mapInner } from '../../es/kinds.ts';
@@ -7,15 +10,15 @@ import { findTraits } from './kinds.ts';
 
 export type ScoreMode = NonNullable<Schemas['NestedClause']['score_mode']>;
 
-/** Matches the documents that have a matching nested one. It scores like a join. */
+/** Matches the documents that have a nested document which matches `query`. Scores are the same as for a join. */
 export function inNested(path: string, query: Query, score_mode: ScoreMode): Query {
-  // An empty index of an earlier version lacks the field.
+  // `ignore_unmapped` is needed because an empty index created by an earlier version lacks the nested field.
   const nested = { path, query, score_mode, ignore_unmapped: true };
   // Without scores, `nested` gives 0, while every other exact clause gives 1.
   return score_mode === 'none' ? { constant_score: { filter: { nested } } } : { nested };
 }
 
-/** Replaces the names in a compiled leaf. It may have become several clauses. */
+/** Replaces the field names in a compiled leaf, which may consist of several clauses. */
 export function renameFields(query: Query, toField: (written: string) => string): Query {
   const compound = mapInner(query, (each) => renameFields(each, toField));
   if (compound !== undefined) return compound;
@@ -27,7 +30,10 @@ export function renameFields(query: Query, toField: (written: string) => string)
   return { [kind]: Object.fromEntries(byField) };
 }
 
-/** A join passes on its best score only if scores can differ. Without scores, most joins are answered from tokens. */
+/**
+ * Returns the `score_mode` for a join around a query: `max` only if scores can differ. Most joins without scores can be
+ * replaced by a faster filter on the plan's own document (`es/joins/tokens.ts`).
+ */
 export const chooseScoreMode = (query: Query): 'max' | 'none' => (hasScores(query) ? 'max' : 'none');
 
 /** Whether a compiled query scores by words or by a boost. */

@@ -9,7 +9,7 @@ import type { Schemas } from './compilation.ts';
 
 /** The position at which a page of a search begins. */
 export interface Cursor extends PagePosition {
-  /** The caller's slot that holds the point in time. */
+  /** Identifies the slot in `OpenCursors` that keeps Elasticsearch's point in time open. */
   readonly slotId: string;
 }
 
@@ -20,7 +20,7 @@ export interface CursorOwner {
   readonly request: Schemas['SearchRequest'];
 }
 
-/** Scrolls and points in time are bound to their kind in place of a search. */
+/** The ID of a scroll or a point in time is bound to the word `scroll` or `pit` instead of a search body. */
 type Owner = CursorOwner | (Omit<CursorOwner, 'request'> & { readonly request: 'scroll' | 'pit' });
 
 const signatureBytes = 32;
@@ -38,7 +38,7 @@ export function openCursor(key: Buffer, owner: Owner, text: string): Cursor | un
   if (bytes.length <= signatureBytes || bytes.toString('base64url') !== text) return undefined;
   const payload = bytes.subarray(signatureBytes);
   if (!timingSafeEqual(bytes.subarray(0, signatureBytes), sign(key, owner, payload))) return undefined;
-  // Signed, so made by `sealCursor`.
+  // The signature is valid, so `sealCursor` has written this payload.
   return JSON.parse(payload.toString()) as Cursor;
 }
 
@@ -81,16 +81,16 @@ interface Slot {
 export class OpenCursors {
   readonly #limit: SharedLimit;
   readonly #slots = new Map<string, Slot>();
-  /** In the order in which they were finished. */
+  /** The finished slots, in the order in which they were finished. */
   readonly #finished = new Set<Slot>();
-  /** In the order in which they were exhausted. */
+  /** The exhausted slots, in the order in which they were exhausted. */
   readonly #exhausted = new Set<Slot>();
 
   constructor(limit: SharedLimit) {
     this.#limit = limit;
   }
 
-  /** The number of slots that a new search cannot have. */
+  /** The number of slots in use, without the finished and exhausted ones, which a new search can take over. */
   get size(): number {
     return this.#limit.total - this.#finished.size - this.#exhausted.size;
   }

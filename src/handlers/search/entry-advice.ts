@@ -1,4 +1,7 @@
-/** No schema knows the names and types in a map. So the caller's own plans are asked whether a search fits them. */
+/**
+ * Warns about probable mistakes with custom fields and attributes. No schema lists their names and types, so the search
+ * is checked against the caller's indexed plans.
+ */
 import type { Query } from '../../es/client.ts';
 import { entriesPath, hasName, type Scale } from '../../es/entries.ts';
 import type { EntryForms } from '../../es/entry-forms.ts';
@@ -14,10 +17,10 @@ const scaleNames: Record<Scale, string> = {
   magnitude: 'a number or a date',
 };
 
-/** A question about the owners of a map. */
+/** A query whose matching objects are counted, and the advice that follows from the count. */
 interface Check {
   readonly clause: Query;
-  /** Returns the advice for the number of owners that match; undefined if there is none. */
+  /** Returns the advice for the number of objects that match; undefined if there is none. */
   readonly describe: (count: number) => string | undefined;
 }
 
@@ -66,7 +69,10 @@ const findValuesOffScale = (scale: Scale, forms: EntryForms): EntrySurprise => (
   remedy: 'a terms aggregation lists the values',
 });
 
-/** An attribute is looked up in its own field, which an index of an earlier version has, too. */
+/**
+ * Matches the objects that have an entry such as `custom.starRating`. An attribute is looked up in the field
+ * `attributes`, which older indices have, too.
+ */
 function hasEntry(entry: string): Query {
   const { field, prefix } = toIndexed(entry);
   return prefix === '' ? inNested(entriesPath, hasName(entry), 'none') : { prefix: { [field]: prefix } };

@@ -1,4 +1,7 @@
-/** Moves an aggregation on a name in a map to the entries with that name. */
+/**
+ * Points an aggregation on a field such as `custom.starRating` at the nested documents that hold its values, which are
+ * called entries (`es/entries.ts`).
+ */
 import type { Aggregation } from '../../es/client.ts';
 import { entriesPath, hasName, lacksName, type Scale, toEntryField } from '../../es/entries.ts';
 import { tree } from '../../es/generated/tree.ts';
@@ -10,7 +13,7 @@ import { findPath } from './resolve-path.ts';
 
 type KindWithField = Yielding<'metric' | 'sample' | 'buckets'>;
 
-/** The scale on which each aggregation reads values; undefined if it can use all of them. */
+/** The type of values that each kind of aggregation needs, if any. `magnitude` means numbers or dates. */
 const scales: Record<KindWithField, Scale | undefined> = {
   terms: undefined,
   value_count: undefined,
@@ -26,14 +29,20 @@ const scales: Record<KindWithField, Scale | undefined> = {
   date_histogram: 'date',
 };
 
-/** Whether an aggregation reads entries. The `terms` of earlier releases on an attribute keeps its own field. */
+/**
+ * Whether an aggregation reads entries. A `terms` on an attribute, unless it has `missing`, reads the field
+ * `attributes` instead, as in earlier releases.
+ */
 export function readsEntries(given: GivenAggregation): boolean {
   const { entry, isPart } = findPath(readField(given) ?? '') ?? {};
   const isReleased = !isPart && given.terms !== undefined && given.terms.missing === undefined;
   return entry !== undefined && !isReleased;
 }
 
-/** Returns the steps from a map's owners to an aggregation's entries, and its field there; undefined if it reads none. */
+/**
+ * Returns the `nested` and `filter` aggregations that lead to an aggregation's entries, and the field to read there;
+ * undefined if it reads no entries.
+ */
 export function enterEntries(
   compilation: Compilation,
   given: GivenAggregation,
@@ -42,7 +51,7 @@ export function enterEntries(
   const written = readField(given) ?? '';
   const { entry, relation = from } = findPath(written) ?? {};
   if (entry === undefined) return undefined;
-  // It has a field.
+  // The aggregation names an entry, so its kind is one that has a field.
   const scale = scales[readAggregation(given).kind as KindWithField];
   compilation.entries.push({ at, relation, entry, scale });
   if (!readsEntries(given)) return undefined;

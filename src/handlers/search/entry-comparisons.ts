@@ -1,4 +1,7 @@
-/** Compares the values of entries with those of a clause. No schema knows their types, so the operand chooses how. */
+/**
+ * Builds the queries on entries, the nested documents that hold custom fields and attributes. No schema gives their
+ * types, so the clause's operand decides whether they are compared as numbers, dates, or texts.
+ */
 import type { Query } from '../../es/client.ts';
 import { type EntryField, hasWords, type Scale, toEntryField } from '../../es/entries.ts';
 import { type EntryForms, earlierForms } from '../../es/entry-forms.ts';
@@ -8,7 +11,7 @@ import type { FieldValue } from '../../plan/document/tree.ts';
 import type { LeafKind } from './kinds.ts';
 import { toDateOfTime } from './spellings.ts';
 
-/** A clause on a name, and its operand. */
+/** The operand and options of a clause on a field such as `custom.starRating`. */
 export interface Leaf {
   readonly forms: EntryForms;
   readonly values: readonly FieldValue[];
@@ -23,7 +26,7 @@ export interface Leaf {
 
 type ExactLeaf = Pick<Leaf, 'forms' | 'values' | 'boost' | 'isLiteral'>;
 
-/** A query for entries, and the scale that their values need for it. */
+/** A query for entries. `scale` is the type, such as `number`, that a value must have to be compared. */
 export interface Comparison {
   readonly query: Query;
   readonly scale?: Scale;
@@ -38,8 +41,8 @@ const matchAny = (choices: Query[], { boost }: ExactLeaf): Query => ({
 });
 
 /**
- * Returns the clauses for the values that a text spells in another way: the number 4 for "4.0", and the same instant for
- * a timestamp. The text "1.1" is no such value for "1.10", because both may be codes or versions.
+ * Returns clauses for stored values that equal a text but are spelled differently: the number 4 for "4.0", or the same
+ * instant for a timestamp. "1.10" does not match the stored text "1.1", because both may be codes or versions.
  */
 function listOtherSpellings({ forms, values, isLiteral }: ExactLeaf): Query[] {
   if (isLiteral || forms === earlierForms) return [];
@@ -58,14 +61,17 @@ export function compareExactly(leaf: ExactLeaf): Comparison {
   return { query: matchAny(choices, leaf), ...(texts.length === 0 && { scale: 'number' }) };
 }
 
-/** The compiled clause has the options of a text, such as `case_insensitive`. */
+/** Builds a `term`. For a text, it reuses the compiled clause, which has options such as `case_insensitive`. */
 function compareTerm(leaf: Leaf): Comparison {
   if (typeof leaf.values[0] !== 'string') return compareExactly(leaf);
   const others = listOtherSpellings(leaf);
   return { query: others.length === 0 ? leaf.on('text') : matchAny([leaf.on('text'), ...others], leaf) };
 }
 
-/** Numbers, dates, and booleans have no words, so a text also matches as a whole, with or without spaces around it. */
+/**
+ * Builds a `match` or `match_phrase`. Numbers, dates, and booleans are not indexed as words, so the text is also
+ * compared with whole values, both as given and trimmed.
+ */
 function compareWords(leaf: Leaf): Comparison {
   const { values, forms, isLiteral, on } = leaf;
   const [given] = values;
@@ -73,10 +79,12 @@ function compareWords(leaf: Leaf): Comparison {
   if (isLiteral) return { query: on('text') };
   const text = given.trim();
   const whole = compareExactly({ ...leaf, values: [...new Set([given, text])] });
-  // The analyzer makes the word 45 of "4.5", and 14 of "2026-08-14". Those must not find texts of only these digits.
+  // The analyzer produces the token 45 from "4.5", and 14 from "2026-08-14". A search for such a number or date must
+  // not match the stored text "45" or "14".
   const isOneValue = !hasWords(text) || readTimestamp(text) !== undefined;
   if (!isOneValue) return { query: { dis_max: { queries: [on('words'), whole.query] } } };
-  // Timestamps have words, too, and all of one year share one. So a date finds them by their day instead.
+  // Timestamps are indexed as words, too, and all timestamps of a year share that year's token. So a date is compared
+  // with them as a range over its day instead.
   const isTime = forms !== earlierForms && readInstant(text) !== undefined;
   const filter = [forms.lacks('number'), ...(isTime ? [forms.lacks('date')] : [])];
   const day = isTime && isDate(text) ? compareDays(leaf, text, text) : [];
@@ -110,13 +118,15 @@ export function compareRange({
   );
 }
 
-/** Returns a clause for the instants from the beginning of one date to the end of another; none if those are no dates. */
+/**
+ * Returns a clause for the instants from the beginning of one date to the end of another; none if those are no dates.
+ */
 export function compareDays(leaf: Leaf, first: string, last: string): Query[] {
   const comparison = compareRange({ ...leaf, bounds: Object.entries({ gte: first, lte: last }) });
   return comparison === undefined ? [] : [comparison.query];
 }
 
-/** The schema allows no name of a map in the other kinds. */
+/** The kinds of clauses in which the schema allows a custom field or an attribute. */
 export type EntryKind = Exclude<LeafKind, 'multi_match' | 'ids' | 'parent_id' | 'match_all'>;
 
 export const comparisons: Record<EntryKind, (leaf: Leaf) => Comparison | undefined> = {

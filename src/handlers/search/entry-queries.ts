@@ -1,4 +1,7 @@
-/** Compiles the clauses on the names in a map. */
+/**
+ * Compiles clauses on the keys of free-form maps, such as `custom.starRating` or `attributes.region`. Each key is
+ * indexed as a nested document, called an entry (`es/entries.ts`).
+ */
 import type { Query } from '../../es/client.ts';
 import { entriesPath, hasName, toEntryField } from '../../es/entries.ts';
 import { earlierForms } from '../../es/entry-forms.ts';
@@ -17,7 +20,7 @@ import { resolvePath, wholeMaps } from './resolve-path.ts';
 /** Where a clause on a map is. */
 export interface EntryPlace {
   readonly at: string;
-  /** The relation of the map's owners. */
+  /** The relation of the objects that have the map, such as `plan`. */
   readonly relation: string;
   /** Whether an enclosing `bool` has already selected one entry. */
   readonly isInEntry?: boolean | undefined;
@@ -27,9 +30,9 @@ export interface EntryPlace {
 const equalityKinds: readonly EntryKind[] = ['term', 'terms', 'match'];
 
 /**
- * Returns the query for the documents of a map's owners, or with `isInEntry`, for those of its entries.
+ * Returns a query for the objects that have the map, or with `isInEntry`, for the entries themselves.
  *
- * @param compiled the clause, compiled as it is written
+ * @param compiled the clause, compiled with the field name of the request
  */
 export function compileEntryLeaf(
   compilation: Compilation,
@@ -39,9 +42,9 @@ export function compileEntryLeaf(
 ): Query {
   const [written = ''] = listFields(clause);
   const { entry = '', type, isPart } = resolvePath(written);
-  // The schema has accepted the name in this kind.
+  // The schema allows a map's key only in these kinds of clauses.
   const kind = readClause(clause).kind as EntryKind;
-  // Only attributes are no parts.
+  // `isPart` is set for every map except `attributes`.
   const isAttribute = !isPart;
   const isWholeMap = wholeMaps.includes(written);
   const leaf: Leaf = {
@@ -58,8 +61,8 @@ export function compileEntryLeaf(
       compilation.isPlanSearch && needsEntries(kind, leaf) ? compareExactly(leaf) : undefined;
     const surprises = equalityKinds.includes(kind) ? findTimestampsOfDays(leaf) : [];
     compilation.entries.push({ ...place, entry, scale: comparison?.scale, surprises });
-    // An attribute's text is in a field of its own, for which the clause is already compiled. Ignoring its case would
-    // also ignore that of the name in front of it.
+    // The compiled clause already searches the field `attributes`, whose values have the form `NAME:value`.
+    // `case_insensitive` would also ignore the case of NAME, so this filter requires the exact name.
     const filter = [compileExists({ field: written })];
     const byText =
       compilation.isPlanSearch && leaf.ignoresCase ? { bool: { must: [compiled], filter } } : compiled;
@@ -82,7 +85,9 @@ export function compileEntryLeaf(
   return isInEntry ? comparison.query : inEntries(entry, comparison.query);
 }
 
-/** Whether a clause on an attribute asks for a number or an instant, which the attribute's own field has only as text. */
+/**
+ * Whether a clause on an attribute asks for a number or an instant, which the attribute's own field has only as text.
+ */
 function needsEntries(kind: EntryKind, { values, forms, isLiteral }: Leaf): boolean {
   if (values.some((value) => typeof value === 'number')) return true;
   const comparesInstants = !isLiteral && forms !== earlierForms && equalityKinds.includes(kind);

@@ -1,4 +1,7 @@
-/** Finds the values in a map that a clause treats differently than its author probably expects. Each gets a warning. */
+/**
+ * Finds the values of custom fields and attributes that a clause treats differently than its author probably expects.
+ * Each gets a warning.
+ */
 import type { Query } from '../../es/client.ts';
 import { earlierForms } from '../../es/entry-forms.ts';
 import { anyOf } from '../../es/lists/clauses.ts';
@@ -14,7 +17,7 @@ import {
   listTerms,
 } from './entry-comparisons.ts';
 
-/** Hardly any word is longer, and a long prefix would be costly to compile again. */
+/** Matches a text that could be one word. Few words exceed 40 characters, and a long prefix is costly to compile. */
 const possibleWord = /^\S{1,40}$/;
 /** Each date costs a clause. With more of them, the whole period from the first to the last is checked. */
 const maxCheckedDays = 31;
@@ -26,7 +29,10 @@ export function listSurprises(kind: EntryKind, leaf: Leaf, comparison: Compariso
   return [...findWordMatches(kind, leaf, comparison), ...findTimestampsOfDays(leaf)];
 }
 
-/** In Elasticsearch's default mapping, `term`, `terms`, and `prefix` are compared with single words in lowercase. */
+/**
+ * Finds values that a clause misses here, but would match in Elasticsearch's default mapping, where `term`, `terms`,
+ * and `prefix` are compared with single lowercase words. For example, "gold" misses "Gold Plus".
+ */
 function findWordMatches(kind: EntryKind, leaf: Leaf, { query }: Comparison): EntrySurprise[] {
   const words = leaf.values.filter(
     (value) =>
@@ -45,7 +51,10 @@ function findWordMatches(kind: EntryKind, leaf: Leaf, { query }: Comparison): En
   ];
 }
 
-/** In Elasticsearch's default mapping, an exact clause with a date finds all timestamps of that day. */
+/**
+ * Finds the timestamps that an exact clause with a date misses here. In Elasticsearch's default mapping, the clause
+ * would match all timestamps of that day.
+ */
 export function findTimestampsOfDays(leaf: Leaf): EntrySurprise[] {
   const dates = leaf.values.filter(isDate).map(String).toSorted();
   const [first, last] = [dates[0], dates.at(-1)];
@@ -54,7 +63,7 @@ export function findTimestampsOfDays(leaf: Leaf): EntrySurprise[] {
     dates.length > maxCheckedDays
       ? compareDays(leaf, first, last)
       : dates.flatMap((date) => compareDays(leaf, date, date));
-  // In the earlier forms, which the index still has, a timestamp does not count as a date.
+  // This selects timestamps: the index still has the fields of 1.5.0, in which they do not count as dates.
   const filter = [anyOf(days), earlierForms.lacks('date')];
   return [
     {
@@ -66,12 +75,15 @@ export function findTimestampsOfDays(leaf: Leaf): EntrySurprise[] {
   ];
 }
 
-/** A text such as `2026-01` is two words, of which the first matches every timestamp of that year. */
+/**
+ * Finds timestamps that match by accident. For example, `2026-01` is analyzed into two words, of which the first
+ * matches every timestamp of that year.
+ */
 function findTimestampParts({ values: [given], forms, isLiteral }: Leaf): EntrySurprise[] {
   if (typeof given !== 'string' || isLiteral || forms === earlierForms) return [];
   const text = given.trim().toLowerCase();
   if (/^\w+$/.test(text) || readInstant(text) !== undefined) return [];
-  // Asking only for the words that a timestamp can have lets the count be remembered while other words are typed.
+  // Use only the words that can occur in a timestamp, so that the cached count is reused while a user types others.
   const parts = text.match(/\b\d[\dtz]*\b/g) ?? [];
   return listTerms('words', [...new Set(parts)]).map((hasPart) => ({
     query: { bool: { filter: [hasPart, hasOnlyInstants] } },

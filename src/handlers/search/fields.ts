@@ -8,10 +8,10 @@ import type { TreeNode } from '../../plan/document/tree.ts';
 import { findTraits } from './kinds.ts';
 import { type FieldType, findPath, resolvePath } from './resolve-path.ts';
 
-// Earlier releases export it from this module.
+// Earlier releases export this type from this module.
 export type { FieldType };
 
-/** Relations by their names and by the properties that hold them. */
+/** Maps a relation's name (`benefit`), and the property that holds its objects (`benefits`), to the relation. */
 const relationNames: ReadonlyMap<string, string> = new Map([
   ...aliasesIn(tree),
   ...Object.entries(relations).flatMap(([parent, children]) =>
@@ -57,7 +57,10 @@ const holders = new Map(aliasesIn(tree).map(([property, relation]) => [relation,
 /** Returns the property that holds the objects of a relation, such as `benefits`. */
 export const toProperty = (relation: string): string => holders.get(relation) ?? relation;
 
-/** Returns where the index has a field's values. Those of `attributes.NAME` are in `attributes`, after `NAME:`. */
+/**
+ * Returns the index field for a name, and the prefix of its values. For example, `attributes.region` is indexed in the
+ * field `attributes`, with the prefix `region:`.
+ */
 export function toIndexed(name: string): { readonly field: string; readonly prefix: string } {
   const [field, attribute] = name.split('.');
   return field === 'attributes' && attribute !== undefined
@@ -68,21 +71,24 @@ export function toIndexed(name: string): { readonly field: string; readonly pref
 /** Returns the type of a field or a path that the contract allows. */
 export const readType = (field: string): FieldType => resolvePath(field).type;
 
-/** Returns the type of any name that a client has written: `any` for a name in a map, and undefined if it is unknown. */
+/**
+ * Returns the type of any name that a client has written: `any` for a custom field or an attribute, and undefined if it
+ * is unknown.
+ */
 export function findType(name: string): FieldType | 'any' | undefined {
   const path = findPath(name);
   return path?.entry === undefined ? path?.type : 'any';
 }
 
-/** Returns the relations that a name stands for. It may be that of a relation, of its property, or an `objectType`. */
+/** Returns the relations that a name stands for. The name may be a relation, its property, or an `objectType`. */
 export function listNamedRelations(name: string): string[] {
   const relation = relationNames.get(name);
   return relation === undefined ? listRelationsOfType(name) : [relation];
 }
 
 /**
- * Returns the relation that the contract allows under this name. Of several with one `objectType`, that is the nearest
- * one within `from`, or else the nearest to the plan.
+ * Resolves a name that the contract allows to its relation. If several relations share that `objectType`, returns the
+ * shallowest one within `from`, or else the shallowest of all.
  */
 export function toRelationWithin(name: string, from: string = tree.relation): string {
   const known = relationNames.get(name);

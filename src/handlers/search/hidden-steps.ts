@@ -1,4 +1,7 @@
-/** Wraps an aggregation in the steps that lead to its values. Results do not show these steps. */
+/**
+ * Wraps an aggregation in the join, `nested`, and `filter` aggregations that lead to its values. The client's result
+ * does not show these steps.
+ */
 
 import type { Aggregation } from '../../es/client.ts';
 import { movedPart, visiblePart } from '../../es/joins/step-names.ts';
@@ -9,19 +12,19 @@ import type { GivenAggregation } from './kinds.ts';
 import { type AggregationPlace, findTarget, listHiddenSteps, readField } from './path-aggregations.ts';
 import { findPath } from './resolve-path.ts';
 
-/** Returns an aggregation's name for Elasticsearch, which puts it beside a bucket's own `key` and `doc_count`. */
+/** Prefixes an aggregation's name, so that its result cannot collide with a bucket's own `key` or `doc_count`. */
 export const toSentName = (name: string): string => `named_${name}`;
 
 export interface StepPlace extends AggregationPlace {
-  /** Maximum number of buckets that contain it. */
+  /** Maximum number of buckets that contain the aggregation. */
   readonly within: number;
-  /** Whether it is in a bucket of a map's entries, from which it must return to their owners. */
+  /** Whether the enclosing bucket holds the nested documents of a custom field, which `reverse_nested` must leave. */
   readonly isInEntries?: boolean;
 }
 
 const isJoin = ({ children, parent }: Aggregation) => (children ?? parent) !== undefined;
 
-/** Moves an aggregation that was built as it is written to the documents and the field that have its values. */
+/** Points an aggregation, built with the request's field name, at the documents and index field with its values. */
 export function moveToPath(
   compilation: Compilation,
   given: GivenAggregation,

@@ -1,4 +1,4 @@
-/** Finds the clauses that ask for a value which no plan can have. The texts never repeat a value of the request. */
+/** Finds the clauses that ask for a value which no plan can have. The messages never repeat a value of the request. */
 
 import { findRoute } from '../../es/paths.ts';
 import type { Schema } from '../../es/plan-schema.ts';
@@ -33,8 +33,8 @@ export function describeImpossibleValue(clause: Clause): string | undefined {
 }
 
 /**
- * Returns the first of a `bool`'s required clauses that asks for another value of a field than an earlier one does,
- * although the object has only one value there.
+ * Returns the first required clause of a `bool` that contradicts an earlier one on a single-valued field, such as
+ * `state` = TX after `state` = CA.
  */
 export function findContradiction(required: readonly Part[], start: string): Part | undefined {
   const valuesByField = new Map<string, unknown[]>();
@@ -48,7 +48,10 @@ export function findContradiction(required: readonly Part[], start: string): Par
   });
 }
 
-/** Texts and lists have several values, and dates and relations have several spellings of one. */
+/**
+ * Whether a field can match only one exact value. Analyzed texts and lists can match several, and dates and relations
+ * have several spellings of the same value.
+ */
 function hasOneExactValue(name: string, start: string): boolean {
   const { type, isList, relation = start } = resolvePath(name);
   if (type === 'text' || type === 'date' || isList || name === 'relation') return false;
@@ -66,7 +69,7 @@ function describeWildcard(given: Schemas['WildcardText']): string | undefined {
   return 'is compared with words that are indexed in lowercase; write it in lowercase, or add case_insensitive';
 }
 
-/** Each capital counts as a typo, of which at most two are allowed. */
+/** A `fuzzy` value is compared with lowercase words, so each capital counts as one of at most two typos. */
 function describeFuzzy(given: Schemas['FuzzyText']): string | undefined {
   const value = typeof given === 'string' ? given : given.value;
   const capitals = value.match(/\p{Lu}/gu)?.length ?? 0;

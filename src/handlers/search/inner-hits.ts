@@ -5,7 +5,7 @@ import type { TreeChild } from '../../plan/document/tree.ts';
 import { type Compilation, member, type Schemas } from './compilation.ts';
 import { checkHitOptions, compileFetch, compileHighlight, compileSortOf } from './result-options.ts';
 
-/** The position of a join. See `Place`. */
+/** The position of a join. `Place` in `queries.ts` explains the properties. */
 interface JoinPlace {
   readonly at: string;
   readonly noInnerHits: string | undefined;
@@ -63,8 +63,8 @@ export function compileInnerHits(
 
 /**
  * Returns the inner hits for each step of a `nested` clause; none if it asks for none. Elasticsearch returns inner hits
- * only through those of the enclosing joins. So the first step chooses the objects, each of which carries one object of
- * the next step, and `toHit` lifts out those of the last.
+ * only through those of the enclosing joins. So for the path `linkedPlanServices.linkedService`, each matching list
+ * item is an inner hit with its service as a further inner hit, and `toHit` keeps only the services.
  */
 export function compileNestedHits(
   compilation: Compilation,

@@ -1,7 +1,7 @@
 /**
  * The compiler's input is a wider `SearchRequest`, which only the translation in `plan-search/` makes. It is not in the
- * contract, because released types must not change. `workshop/write-search-input.ts` derives its schema, which also allows
- * the paths of parts.
+ * contract, because released types must not change. `workshop/write-search-input.ts` derives its schema, which also
+ * allows paths such as `custom.starRating` (see `es/parts.ts`).
  */
 import type { Schemas } from './compilation.ts';
 import type { Clause } from './kinds.ts';
@@ -18,13 +18,13 @@ export type BoolInput = Schemas['BoolClause'] & {
   readonly scoresBest?: true;
   /** With `scoresBest`, the share of the other clauses' scores that is added. */
   readonly tie_breaker?: number;
-  /** A map of the searched objects, such as `custom`. All clauses are on `custom.*` then, and must match the same field. */
+  /** Names a map, such as `custom`. All clauses are then on `custom.*`, and must match the same custom field. */
   readonly inOneEntryOf?: string;
 };
 
-/** For `wildcard` and `fuzzy`. */
+/** An additional option of `wildcard` and `fuzzy`. */
 export interface PatternInput {
-  /** A field with the single words of the clause's own, which may match instead. Both count as one toward the limits. */
+  /** An analyzed version of the clause's field, which may match instead. The two count as one toward the limits. */
   readonly wordsField?: string;
 }
 
@@ -39,7 +39,7 @@ export type TermsInput = Schemas['TermsAggregation'] & {
   /** Orders the buckets by one of their inner metrics. */
   readonly orderBy?: {
     readonly name: string;
-    /** For `stats`. */
+    /** The value to order by, if the metric is `stats`. */
     readonly statistic?: 'min' | 'max' | 'avg' | 'sum' | 'count';
     readonly order: 'asc' | 'desc';
   };
@@ -47,7 +47,7 @@ export type TermsInput = Schemas['TermsAggregation'] & {
 
 export type SortInput = Partial<Pick<Schemas['SortOrderOptions'], 'order'>> & {
   readonly missing?: '_first' | '_last' | number;
-  /** Which of several values counts. Defaults to the least upward, and to the greatest downward. */
+  /** Which value of a multi-valued field is used. Defaults to `min` in ascending order, and `max` in descending. */
   readonly mode?: 'min' | 'max';
   /** Selects the benefits by which a plan is sorted. */
   readonly filter?: Clause;

@@ -1,6 +1,6 @@
 /**
- * The intervals of a histogram, which Elasticsearch counts as plain ranges. Its own histograms divide in binary, so that
- * 0.3 falls below 3 × 0.1, and they drop an interval in which a bound lies.
+ * Calculates the intervals of a histogram, which is sent as a `range` aggregation. Elasticsearch's own histograms use
+ * floating-point division, so that 0.3 falls below 3 × 0.1, and they drop an interval in which a bound lies.
  */
 
 import { type Schemas, searchBounds } from './compilation.ts';
@@ -16,7 +16,7 @@ export interface Interval {
 const dayMs = 86_400_000;
 const monthsOf = { month: 1, quarter: 3, year: 12 } as const;
 
-/** Lists the intervals that overlap a histogram's bounds, but at most one more than it may have. */
+/** Lists the intervals that overlap a histogram's bounds. Stops one past the limit, so callers can detect excess. */
 export function listIntervals({ histogram, date_histogram }: Schemas['SearchAggregation']): Interval[] {
   if (histogram !== undefined) return listNumbers(histogram);
   return date_histogram === undefined ? [] : listDates(date_histogram);

@@ -15,11 +15,11 @@ type ByKind<Given> = {
 }[keyof Given];
 
 interface LeafTraits {
-  /** Where it names its fields: as its only key, or in the option with this name. */
+  /** Where the clause names its fields: as its only key, or in the option with this name. */
   readonly fieldsIn: 'key' | 'field' | 'fields' | undefined;
-  /** Whether it asks for certain values, unless it has `fuzziness`. */
+  /** Whether the clause asks for specific values, unless it has `fuzziness`. */
   readonly hasValues: boolean;
-  /** Whether its score is the number of matching words. */
+  /** Whether the clause's score is the number of matching words. */
   readonly countsWords: boolean;
 }
 
@@ -49,13 +49,15 @@ export const findTraits = (clause: object): LeafTraits | undefined => traitsByKi
 
 export function readClause(clause: Clause): ByKind<Clause> {
   const kind = findFirstKey(clause);
-  // The contract's schema: a clause has exactly one member.
+  // The contract's schema guarantees that a clause has exactly one member.
   return { kind, options: Reflect.get(clause, kind) } as ByKind<Clause>;
 }
 
 type AggregationKind = Exclude<keyof GivenAggregation, 'aggs'>;
 
-/** What each aggregation yields. A `sample` is a metric that keeps up to 64 KB of values for each bucket that it is in. */
+/**
+ * What each aggregation yields. A `sample` is a metric that keeps up to 64 KB of values for each bucket that it is in.
+ */
 export const aggregationKinds = {
   terms: 'buckets',
   stats: 'metric',
@@ -76,7 +78,7 @@ export const aggregationKinds = {
   reverse_nested: 'bucket',
 } as const satisfies Record<AggregationKind, 'metric' | 'sample' | 'bucket' | 'buckets'>;
 
-/** The kinds of aggregations that yield one of these. */
+/** The kinds of aggregations whose value in `aggregationKinds` is among `Result`. */
 export type Yielding<Result> = {
   [Kind in AggregationKind]: (typeof aggregationKinds)[Kind] extends Result ? Kind : never;
 }[AggregationKind];

@@ -1,6 +1,7 @@
 /**
- * Objects of the relations that were added after the first release, such as benefits, are hits only if a search asks for
- * them: clients that were written before there were any know no such hits.
+ * A relation is a kind of object in a plan. The "later" relations, such as `benefit`, were added after the first
+ * release, and are opt-in: their objects are hits only if a search asks for them, because older clients do not expect
+ * such hits.
  */
 import type { Query } from '../../es/client.ts';
 import { listFields, listRelationsWith } from './fields.ts';
@@ -16,7 +17,7 @@ const firstRelations = [
 
 export const isLater = (relation: string): boolean => !firstRelations.includes(relation);
 
-/** Returns the later relations that have a field; none if one of the first has it, too. */
+/** Returns the later relations that have a field; none if a relation of the first release has it, too. */
 export function listOwners(field: string): readonly string[] {
   const relations = listRelationsWith(field);
   return relations.every(isLater) ? relations : [];
@@ -38,14 +39,15 @@ export function listIdentifying(query: Query): Query[] {
 
 function identifies({ exists, prefix, term, terms }: Query, field: string): boolean {
   if (exists !== undefined) return false;
-  // An exact type counts as the name of the relation, and the ID of a plan is a prefix of those of all its benefits.
+  // Two cases do not count. An exact `objectType` already asks for its whole relation. A `prefix` with a plan's ID
+  // would also match the IDs of all its benefits.
   if (field === 'objectType') return (term ?? terms) === undefined;
   return (field === '_id' || field === 'objectId') && prefix === undefined;
 }
 
 /**
- * Returns the later relations that alone can match a compiled query, because it requires a field that nothing else has.
- * Returns none if others can match it.
+ * If a compiled query requires a field that only later relations have, returns those relations. Returns an empty list
+ * if other objects can match the query, too.
  */
 export function listNeeded(query: Query): readonly string[] {
   const joinAll = (lists: readonly (readonly string[])[]) =>

@@ -73,7 +73,7 @@ export function compileTerm(compilation: Compilation, clause: Schemas['TermClaus
 
 export function compileTerms(compilation: Compilation, clause: Schemas['TermsClause'], at: string): Query {
   const [field, given] = onlyEntry(clause);
-  // The contract's schema: a list of values.
+  // The contract's schema guarantees a list of values.
   const values = given as readonly Value[];
   compilation.use('values', member(at, field), values.length);
   const indexed = values.map((value, index) =>
@@ -85,7 +85,7 @@ export function compileTerms(compilation: Compilation, clause: Schemas['TermsCla
 export function compileRange(compilation: Compilation, clause: Schemas['RangeClause'], at: string): Query {
   const [field, given] = onlyEntry(clause);
   const place = member(at, field);
-  // The contract's schema: bounds and a boost.
+  // The contract's schema allows only bounds and a boost here.
   const bounds = given as Readonly<Partial<Record<'gt' | 'gte' | 'lt' | 'lte', string | number>>> & Options;
   if (bounds.gt !== undefined && bounds.gte !== undefined)
     compilation.fault(member(place, 'gte'), 'must not be combined with gt');
@@ -184,7 +184,7 @@ function toTerm(compilation: Compilation, field: string, given: Value, options: 
 /** Checks an exact value, and returns it as the index has it. */
 function toIndexedValue(compilation: Compilation, field: string, given: Value, at: string): Value {
   if (field === 'relation') return compilation.relation(String(given));
-  // A later relation is named like the type of its objects.
+  // Opt-in relations such as `benefit` are named after their `objectType`, so searching for the type opts in.
   if (field === 'objectType') compilation.ask([String(given)]);
   const { prefix } = toIndexed(field);
   return prefix === '' ? toComparable(compilation, field, given, at) : prefix + given;
@@ -217,7 +217,7 @@ function readValue(
   name: 'query' | 'value',
 ): { readonly value: Value; readonly options: Options } {
   if (typeof given !== 'object' || given === null) return { value: given as Value, options: {} };
-  // The contract's schema: an object with this member.
+  // The contract's schema guarantees that the object has its `query` or `value`.
   const options = given as Options;
   return { value: options[name] as Value, options };
 }

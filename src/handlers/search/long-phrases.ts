@@ -1,6 +1,7 @@
 /**
- * Lucene compares each word of a phrase with each place where a text has that word, and checks no timeout meanwhile. With
- * `slop`, a phrase of 300 repeated words took a second for a single note, and delayed other organizations' searches.
+ * Lucene compares each word of a phrase with each place where a text has that word, and checks no timeout meanwhile.
+ * With `slop`, a phrase of 300 repeated words took a second for a single note, and delayed other organizations'
+ * searches.
  */
 
 import { longTexts } from '../../es/cost/hit-size.ts';
@@ -9,11 +10,11 @@ import { listFields } from './fields.ts';
 import type { Clause } from './kinds.ts';
 import { type ResolvedPath, resolvePath } from './resolve-path.ts';
 
-/** A list of texts in a map can be even longer than a note. */
+/** Whether a field can hold long texts. Custom fields count, because a list of texts can be longer than a note. */
 export const isLongText = ({ field, entry }: ResolvedPath): boolean =>
   longTexts.includes(field) || entry !== undefined;
 
-/** Limits the phrases that are searched for in a benefit's notes and exclusions. Adds faults to `compilation`. */
+/** Limits the phrases that are searched for in notes, exclusions, and custom fields. Adds faults to `compilation`. */
 export function limitLongPhrases(compilation: Compilation, clause: Clause, at: string): void {
   const phrase = readPhrase(clause);
   if (phrase === undefined) return;

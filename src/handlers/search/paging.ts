@@ -36,7 +36,8 @@ export async function turnPage(
   { hits: { hits }, pointInTime = page.pointInTime }: FoundDocuments,
 ): Promise<string | undefined> {
   const size = readSize(owner.request);
-  // Elasticsearch appends the hit's position among the documents of all organizations, which a cursor would reveal.
+  // Drop the sort value that Elasticsearch appends. It is the hit's position among the documents of all organizations,
+  // which the cursor would reveal.
   const after = hits[size - 1]?.sort?.slice(0, compileSort(owner.request.sort).length);
   if (hits.length > size && after !== undefined)
     return sealCursor(await readCursorKey(context.store), owner, { ...page, pointInTime, after });
@@ -46,7 +47,10 @@ export async function turnPage(
   return undefined;
 }
 
-/** Lets a new search take the slot, whichever process has it. Until one does, the slot keeps its lifetime. */
+/**
+ * Lets a new search take over the cursor's slot (see `OpenCursors`), in whichever API process holds it. Until that
+ * happens, the slot keeps its expiry time.
+ */
 export function exhaustPages({ cursors, store }: Context, { slotId }: Cursor): void {
   if (cursors.has(slotId)) cursors.exhaust(slotId);
   else publishExhaustedCursor(store, slotId);

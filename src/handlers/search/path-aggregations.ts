@@ -11,21 +11,21 @@ import { type GivenAggregation as Given, readAggregation, type Yielding } from '
 import { findPath } from './resolve-path.ts';
 
 export type MovedAggregation = Given & {
-  /** The relation to which it moves, although it has no path. See `bucket-owners.ts`. */
+  /** The relation to which the aggregation moves, although it has no path. See `bucket-owners.ts`. */
   readonly movesTo?: string;
 };
 
 /** Where the path of an aggregation leads. */
 interface Target {
   readonly relation: string;
-  /** The field there; undefined for `nested` and `reverse_nested`, which only move. */
+  /** The field to read at the target; undefined for `nested` and `reverse_nested`, which read none. */
   readonly field?: string;
 }
 
 /** Where an aggregation is written. */
 export interface AggregationPlace {
   readonly at: string;
-  /** The relation to which the enclosing aggregations have moved; undefined if it is about the hits. */
+  /** The relation to which the enclosing aggregations have moved; undefined if they are still on the hits. */
   readonly relation?: string | undefined;
   /** The relations of the lists in which the query or an enclosing `filter` looks for certain items. */
   readonly selectedLists?: readonly string[];
@@ -49,7 +49,7 @@ export function findTarget(given: MovedAggregation, from: string | undefined): T
   return copy === undefined ? { relation, field } : { relation: tree.relation, field: copy };
 }
 
-/** Returns the relation to which an aggregation's inner ones have moved; undefined if they are still about the hits. */
+/** Returns the relation whose documents the inner aggregations run on; undefined if they run on the hits. */
 export function findInnerRelation(given: Given, from: string | undefined): string | undefined {
   const { kind, options } = readAggregation(given);
   if (kind === 'children') return toRelationWithin(options.type, from);
@@ -58,7 +58,10 @@ export function findInnerRelation(given: Given, from: string | undefined): strin
   return findTarget(given, from)?.relation ?? from;
 }
 
-/** Returns the steps to an aggregation's target, outermost first. Adds a fault if it is unclear what they should reach. */
+/**
+ * Returns the aggregations that lead to a target, outermost first. Adds a fault if it is ambiguous whether all items of
+ * a list are meant, or only those that match the query.
+ */
 export function listHiddenSteps(
   compilation: Compilation,
   target: Target,

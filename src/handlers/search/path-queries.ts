@@ -28,7 +28,8 @@ interface PathPlace {
 /**
  * Compiles a clause without inner clauses, inside the joins that lead to its fields.
  *
- * @param compileLeaf compiles such a clause as it is written, so that its faults point to the request's own names
+ * @param compileLeaf compiles such a clause without renaming its fields, so that its faults point to the request's own
+ * names
  */
 export function followPaths(
   compilation: Compilation,
@@ -48,7 +49,7 @@ export function followPaths(
       relation: relation ?? place.relation ?? tree.relation,
     };
     const query = toIndexedLeaf(compilation, part, compileLeaf(part), end);
-    // A plan's own document answers a filter on one of its amounts, so that needs no join in the end.
+    // The plan's own cost shares are copied into its document, so a filter on them does not count as a join.
     const isOwnFilter =
       findOwnAmount(written) !== undefined && !part.exists && chooseScoreMode(query) === 'none';
     if (compilation.isPlanSearch && !isOwnFilter) compilation.use('joins', place.at, steps.length);
@@ -66,7 +67,7 @@ export function followPaths(
 function toIndexedLeaf(compilation: Compilation, leaf: Clause, compiled: Query, end: EntryPlace): Query {
   const { entry, isObject } = resolvePath(listFields(leaf)[0] ?? '');
   if (entry !== undefined) return compileEntryLeaf(compilation, leaf, compiled, end);
-  // Other objects show that they exist by their ID.
+  // `exists` on an object normally tests its ID. Nested documents have none, so any such document matches.
   if (isObject && nestedRelations.includes(end.relation)) return { match_all: readBoost(leaf.exists ?? {}) };
   return renameFields(compiled, (written) => resolvePath(written).field);
 }
@@ -79,7 +80,9 @@ function splitByRelation(leaf: Clause): Clause[] {
   return [...groups.values()].map((fields) => ({ multi_match: { ...multi_match, fields } }));
 }
 
-/** Returns the steps to a relation, outermost first. Adds a fault if that lies outside of the enclosing join. */
+/**
+ * Returns the steps to a relation, outermost first. Adds a fault if the relation lies outside of the enclosing join.
+ */
 export function listStepsDown(
   compilation: Compilation,
   relation: string,
@@ -96,7 +99,7 @@ export function listStepsDown(
   return down;
 }
 
-/** Matches the objects from which one step leads to a match of the query. */
+/** Wraps a query in one `has_child` or `nested`, so that it matches the parents of the objects that it finds. */
 export function stepDown(
   compilation: Compilation,
   { node: { relation } }: TreeChild,

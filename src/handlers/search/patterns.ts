@@ -1,4 +1,4 @@
-/** Clauses that compare a pattern with the index's dictionary, which all organizations share. */
+/** Clauses that compare a pattern with the index's term dictionary, which all organizations share. */
 
 import type { Query } from '../../es/client.ts';
 import { isCheapPattern, maxNonAscii, withoutAccents } from '../../es/lists/clauses.ts';
@@ -8,8 +8,8 @@ import { readType, toIndexed } from './fields.ts';
 import type { PatternInput } from './input.ts';
 
 /**
- * The default for fuzzy clauses keeps only the 50 nearest words of the dictionary, so those of other organizations would
- * displace the caller's.
+ * The default for fuzzy clauses keeps only the 50 nearest words of the dictionary, so those of other organizations
+ * would displace the caller's.
  */
 const rewrite = 'constant_score';
 
@@ -25,7 +25,7 @@ export function toWildcard(
   at: string,
 ): Query {
   const { value, case_insensitive = false, boost = 1 } = options;
-  // The automaton for the beginning of a word is as small as that of a `prefix`.
+  // A pattern such as `dent*` is as cheap to compile as a `prefix`, so it does not count toward `patternBytes`.
   const isBeginning = compilation.isPlanSearch && /^[^*?]+\*$/.test(value);
   checkPattern(compilation, value, at, 1, isBeginning);
   // After a `*`, each `?` can double the states of Lucene's automaton.
@@ -44,8 +44,8 @@ function orInWords(field: string, { wordsField }: PatternInput, toClause: (field
 }
 
 /**
- * Ranks an exact word above a typo, with the mean of both scores. The contract of `POST /v1/search` promises the same
- * score for both.
+ * At `/v1/elastic`, ranks an exact match above one with a typo, by averaging the scores of both queries.
+ * `POST /v1/search` is exempt, because its contract promises the same score for both.
  */
 function preferExact({ isPlanSearch }: Compilation, withTypos: Query, exact: Query): Query {
   return isPlanSearch ? { bool: { must: [withTypos], should: [exact], boost: 0.5 } } : withTypos;
@@ -61,7 +61,7 @@ export function toFuzzy(
   if (name === '_id') compilation.fault(at, 'cannot be fuzzy; use objectId instead');
   checkPattern(compilation, value, at);
   const { field, prefix } = toIndexed(name);
-  // An attribute's name must be exact, and does not count toward the length.
+  // An attribute is indexed as `NAME:value`. That prefix must match exactly, and does not count toward the lengths.
   const lengths = readAutoLengths(compilation, fuzziness, at)?.map((length) => prefix.length + length);
   const exact = { value: prefix + value, boost };
   const similar = {
@@ -88,7 +88,8 @@ export function toFuzzyMatch(compilation: Compilation, clause: FuzzyMatch, at: s
   const texts = fields.filter((field) => readType(field) === 'text');
   if (texts.length === 0 || !/s\b/i.test(query))
     return preferExact(compilation, { multi_match: match }, exact);
-  // The index's analyzer adds the singular of `drgs`, and Elasticsearch never applies fuzziness to a word with two forms.
+  // For a word that ends in s, such as the typo `drgs`, the index's analyzer adds the singular, and Elasticsearch never
+  // applies fuzziness to a word with two forms. So the text is also searched with the standard analyzer.
   const asTyped = { ...match, query: withoutAccents(query), fields: texts, analyzer: 'standard' };
   const queries = [{ multi_match: match }, { multi_match: asTyped }];
   return preferExact(compilation, { dis_max: { queries } }, exact);
@@ -103,7 +104,7 @@ function readAutoLengths(
   const [name, lengths = '3,6'] = `${fuzziness}`.toUpperCase().split(':');
   if (name !== 'AUTO') return undefined;
   const [low = 0, high = 0] = lengths.split(',').map(Number);
-  // The cost of a search is estimated for the default.
+  // The estimate of a search's cost assumes the default, `AUTO:3,6`, so shorter lengths are refused.
   if (low < 3 || high < Math.max(low, 6))
     compilation.fault(
       at,
@@ -132,7 +133,7 @@ export function readCase(
   return { case_insensitive };
 }
 
-/** Elasticsearch compiles each pattern on each shard, without a timeout. */
+/** Limits the number and size of patterns, because Elasticsearch compiles each on every shard, without a timeout. */
 function checkPattern(compilation: Compilation, text: string, at: string, fields = 1, isSmall = false): void {
   const bytes = Buffer.byteLength(text);
   compilation.use('patterns', at, fields);

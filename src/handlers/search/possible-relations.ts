@@ -1,4 +1,4 @@
-/** Works out, from a request alone, the relations whose objects could match a clause. */
+/** Works out, from a request alone, which relations (kinds of objects, such as `benefit`) could match a clause. */
 
 import { nestedRelations } from '../../es/parts.ts';
 import { listRelationsOfType } from '../../es/plan-schema.ts';
@@ -55,7 +55,7 @@ export function findSelected(clause: Clause): Relations | undefined {
 
 /** Returns the relations whose objects have a field. A path belongs to the objects at which it starts. */
 export function listHolders(field: string, start: string): Relations {
-  // Every object has a `_score`.
+  // `findPath` does not know `_score`, which every object has.
   const { relation, holders = allRelations } = findPath(field) ?? {};
   return relation === undefined ? holders : [start];
 }

@@ -1,6 +1,7 @@
 /**
  * The validator refuses an unknown name with a list of all allowed ones. A search allows more than a hundred fields, so
- * this says what to write instead. Like the validator's messages, a remedy repeats no text of the client.
+ * this module replaces the list with a remedy, which says what to write. Like the validator's messages, a remedy
+ * repeats no text of the client.
  */
 
 import { nestedRelations, partsByRelation } from '../../es/parts.ts';
@@ -76,7 +77,7 @@ const unindexedPaths = [...partsByRelation].flatMap(([relation, { unindexed }]) 
 );
 
 const unknownProperty = 'is not an allowed property';
-/** The places where the name of a field is a value. */
+/** Matches the JSON pointers at which a field's name is a value rather than a key, such as `/sort/0`. */
 const fieldPlaces = /\/(?:field|fields\/\d+|sort\/\d+|_source(?:\/includes|\/excludes)?(?:\/\d+)?)$/;
 
 /** These two limit the work of comparing names, which a client could otherwise make large. */
@@ -87,9 +88,9 @@ const maxNameLength = 128;
 interface Route {
   readonly explainField: (written: string, pointer: string) => string;
   readonly findReplacement: (name: string, allowed: readonly string[]) => string | undefined;
-  /** The options that get further hits. */
+  /** How to get further hits on this route, in the words of an error message. */
   readonly paging: string;
-  /** Those that `nested` can enter. */
+  /** The paths that `nested` accepts. */
   readonly objectPaths: readonly string[];
 }
 
@@ -101,7 +102,7 @@ const objectSearch: Route = {
 };
 const planSearch: Route = {
   explainField: explainPlanField,
-  // The translation has refused unknown options, so this one only does not fit its field.
+  // The translation has already refused unknown options, so this option is known, but does not fit its field.
   findReplacement: () => 'leave it out',
   paging: 'a scroll, or sort and search_after',
   objectPaths: [...objectPaths, ...partListPaths],
@@ -112,7 +113,7 @@ export function addPlanRemedy(fault: Fault, input: unknown): Fault {
   return { pointer: fault.pointer, detail: explain(fault, input, planSearch) };
 }
 
-/** Of all bodies, only a search gets remedies. */
+/** Adds remedies to the faults of a `POST /v1/search` body. The faults of other bodies are returned unchanged. */
 export function addRemedies(faults: readonly Fault[], body: unknown, check: Check): readonly Fault[] {
   if (check !== checkSearchRequest) return faults;
   return faults.map((fault, index) => {
@@ -130,7 +131,8 @@ function explain(fault: Fault, body: unknown, route: Route): string {
   const last = steps.at(-1) ?? '';
   if (cause.code === 'additionalProperties' && cause.allowed.length > 0) {
     const { allowed } = cause;
-    // Inner hits have an option `name`, but no options have the names of two fields.
+    // Tell a list of fields from a list of options. One match is not enough, since `name` is both a field and an option
+    // of inner hits.
     const areFields = allowed.filter((name) => fixedPaths.has(name)).length > 1;
     if (areFields && last === 'boost') return `${unknownProperty}; put this clause in a bool with that boost`;
     if (areFields) return route.explainField(last, pointer);
@@ -143,7 +145,7 @@ function explain(fault: Fault, body: unknown, route: Route): string {
   if ((pointer === '/size' || pointer === '/from') && cause.code === 'maximum')
     return `${detail}; get further hits with ${route.paging}`;
   if (typeof value !== 'string') return detail;
-  // Where a text may also be an object with options, the validator only names these two forms.
+  // If a value may be a text or an object, the validator's message only names those two forms, not the actual mistake.
   if (cause.code === 'anyOf' && last !== 'fuzziness' && steps.slice(-2).some(takesAnyText)) {
     if (value === '') return 'must not be empty; omit it if it has no value';
     if (value.length > searchBounds.characters)
@@ -233,7 +235,10 @@ function describeUses(name: string, { type, isObject, entry }: ResolvedPath): st
     : words;
 }
 
-/** Suggests up to three of the nearest names. Their last steps count first, because people often miss an earlier one. */
+/**
+ * Suggests up to three similar names. Paths are compared by their last segment, because people often omit or mistake an
+ * earlier one.
+ */
 export function suggest(name: string, known: readonly string[]): string | undefined {
   const simplify = (text: string) => text.toLowerCase().replaceAll('_', '');
   const toLastStep = (path: string) => simplify(path.slice(path.lastIndexOf('.') + 1));
@@ -242,7 +247,8 @@ export function suggest(name: string, known: readonly string[]): string | undefi
   const measured = known.map((each) => ({ each, typos: countTypos(typed, toLastStep(each), maxTypos) }));
   const fewest = Math.min(...measured.map(({ typos }) => typos));
   if (typed === '' || fewest === Infinity) return undefined;
-  // A typed name also fits longer ones that begin with it. The shortest come first, and of those, paths that begin alike.
+  // `countTypos` also accepts longer names that begin with the typed one. Prefer the shortest, and then paths with the
+  // same first five characters.
   const hasSameStart = (each: string) => simplify(each).startsWith(simplify(name).slice(0, 5));
   const rank = (each: string) => toLastStep(each).length + (hasSameStart(each) ? 0 : 0.5);
   const nearest = measured.filter(({ typos }) => typos === fewest).map(({ each }) => each);

@@ -55,7 +55,7 @@ export function compileSearch(
   if (isPaged && from > 0)
     compilation.fault('/from', 'must not be combined with paged or cursor; use one way of paging');
   const scoped = compilation.scopeHits(compiled);
-  // `advise` and `needsOnlyPlanHits` walk the request again, which only a valid one is small enough for.
+  // `advise` and `needsOnlyPlanHits` walk the request again, so they run only if it is within the limits.
   const isValid = compilation.faults.length === 0;
   if (isValid) advise(compilation, request);
   return {
@@ -86,11 +86,14 @@ function needsOnlyPlanHits(
   return relations.every((relation) => relation === tree.relation);
 }
 
-/** Earlier releases answered a search with misplaced parts, so that only gets advice. With paths, it is refused. */
+/**
+ * Collects advice. A misplaced part, which does not apply to the objects in its position, only gets advice, because
+ * earlier releases accepted it. It is a fault if the search uses paths or comes from `/v1/elastic`.
+ */
 function advise(compilation: Compilation, request: SearchInput): void {
   const { query = { match_all: {} } } = request;
   const { hitRelations } = compilation;
-  // Objects that cannot match the query were not left out.
+  // Report a relation as omitted only if its objects could match the query.
   if (compilation.omitted.length > 0)
     compilation.omitted = intersect(compilation.omitted, listPossible(query, tree.relation));
   compilation.advice = [
@@ -109,7 +112,7 @@ function checkHits(compilation: Compilation, size: number, hitBytes: number): vo
   let bytes = size * hitBytes;
   for (const inner of compilation.inner.values()) {
     const innerHits = size * (inner.perHit ?? inner.size);
-    // The steps of one path return one object together.
+    // A path with several steps has inner hits for each step, but returns only one object for them, so it counts once.
     if (!inner.name.endsWith(nextStepMark)) count += innerHits;
     bytes += innerHits * inner.maxBytes;
   }

@@ -10,22 +10,28 @@ import { findSchema, type Schema } from '../../es/plan-schema.ts';
 export type FieldType = 'keyword' | 'text' | 'double' | 'integer' | 'long' | 'date' | 'boolean';
 
 export interface ResolvedPath {
-  /** The relation to which the path leads; undefined for a name that is read wherever the search is. */
+  /**
+   * The relation (kind of object) to which the path leads, such as `benefit` for `benefits.copay`. Undefined for a bare
+   * name such as `copay`, which is read on whichever objects are being searched.
+   */
   readonly relation?: string | undefined;
-  /** The relations whose objects have it. */
+  /** The relations whose objects have the field. */
   readonly holders: readonly string[];
   /** The field in the documents of those objects. */
   readonly field: string;
   readonly type: FieldType;
-  /** What the contract allows as its value, for each holder. */
+  /** The contract's schemas for the value, from each of the `holders`. */
   readonly schemas: readonly Schema[];
   /** Whether one object can have several values. */
   readonly isList?: boolean;
-  /** Whether it names an object, of which a search can only ask whether it exists. */
+  /** Whether the path names an object, of which a search can only ask whether it exists. */
   readonly isObject?: boolean;
-  /** Whether it is in a part (see `es/parts.ts`), which an index of 1.4.0 lacks. */
+  /** Whether the field is in a part, such as `premiums` or `custom` (`es/parts.ts`). 1.4.0 did not index parts. */
   readonly isPart?: boolean;
-  /** For a map or a name in one, the name of its entries (see `es/entries.ts`). `type` then applies only to texts. */
+  /**
+   * For a map or one of its keys, such as `custom.starRating`, the name under which its nested documents are indexed
+   * (`es/entries.ts`). `type` then applies only to text values.
+   */
   readonly entry?: string;
 }
 
@@ -41,7 +47,7 @@ const definitions: Readonly<Record<string, Definition>> = {
   issuer: { ...properties.issuer, fields: { text: { type: 'text' } } },
 };
 
-/** Lists an annotated field and its subfields. */
+/** Lists a field that has `x-index` in the contract, and its subfields, such as `.keyword`. */
 function listAnnotated(name: string, holders: readonly string[]): Named[] {
   const list = (field: string, { type, fields = {} }: Definition): Named[] => {
     const schemas = holders.flatMap((holder) => findSchema(holder, field) ?? []);
@@ -72,7 +78,7 @@ function describeValue(
   return [steps.join('.'), { ...path, type: isObject ? 'boolean' : type }];
 }
 
-/** Returns the path of a relation's objects, and those of what is in them. */
+/** Lists the path of a relation's objects, such as `benefits`, and the paths below it, such as `benefits.copay`. */
 const listBelow = (path: string, relation: string, inner: readonly Named[], isPart = false): Named[] => [
   [
     path,
@@ -81,7 +87,11 @@ const listBelow = (path: string, relation: string, inner: readonly Named[], isPa
   ...inner.map(([name, each]): Named => [`${path}.${name}`, { relation, ...each }]),
 ];
 
-/** @param isBare whether the names are written without a path. A map is then that of whichever object has one. */
+/**
+ * Lists the paths in the parts of a relation's objects.
+ *
+ * @param isBare whether the names have no leading path. A bare `custom` refers to any object that has such a map.
+ */
 function listParts(owner: string, isBare = false): Named[] {
   const { values = [], lists = [], maps = [] } = partsByRelation.get(owner) ?? {};
   const describeMap = (entry: string): Named => {
@@ -109,7 +119,7 @@ const ofEveryObject = (field: string, type: FieldType): Named => [
   { holders: allHolders, field, type, schemas: [] },
 ];
 
-/** Every field and path, apart from the names in maps. */
+/** Every field and path, except the user-defined keys of maps such as `custom`. */
 export const fixedPaths: ReadonlyMap<string, ResolvedPath> = new Map([
   ...['_id', 'planId', 'relation'].map((field) => ofEveryObject(field, 'keyword')),
   ofEveryObject('revision', 'long'),
@@ -137,7 +147,7 @@ export const toEntryPattern = (maps: readonly string[]): string =>
 
 const entryPattern = new RegExp(toEntryPattern([...mapPaths, attributesMap]));
 
-/** Each stands for all names in a map, such as `custom.*`. */
+/** The wildcard paths that stand for all keys of a map, such as `custom.*`. */
 export const wholeMaps = mapPaths.map((path) => `${path}.*`);
 
 /** Returns undefined if no plan can have such a field. */

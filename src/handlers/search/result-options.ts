@@ -54,7 +54,7 @@ export function compileSortOf(
   return [...clauses, { [tieBreaker]: { order: 'asc' } }];
 }
 
-/** Returns the field in which a relation's own documents have the value of a field or a path; undefined if in none. */
+/** Returns the index field that holds a field or path in the documents of `start`; undefined if they lack it. */
 function findSortField(name: string, start: string): string | undefined {
   const { relation = start, field = name } = findPath(name) ?? {};
   if (relation === start) return field;
@@ -68,7 +68,7 @@ export const sortsByBenefit = ({ isPlanSearch }: Compilation, name: string): boo
 /**
  * Checks the options of hits or inner hits, and notes the fields that they read.
  *
- * @param relation that of inner hits
+ * @param relation the relation of the inner hits; undefined for top-level hits
  */
 export function checkHitOptions(
   compilation: Compilation,
@@ -110,14 +110,14 @@ function checkCriterion(
   } else if (field === findOwnAmount(name)) compilation.newFields.add(name);
 }
 
-/** Returns a value as Elasticsearch sorts it, for `search_after`. Only the values in maps differ. */
+/** Returns a value as Elasticsearch sorts it, for `search_after`. Only custom fields and attributes need converting. */
 export const toSortKey = (name: string, value: FieldValue, { toKey }: EntryForms): FieldValue =>
   findPath(name)?.entry === undefined ? value : toKey(value);
 
 /**
  * Returns the first `count` sort values, with null for missing ones.
  *
- * @param sort tells the types apart, because an amount may equal the number that stands for a missing integer
+ * @param sort gives each value's type, because an amount may equal the number that stands for a missing integer
  */
 export function toSortValues(
   values: readonly unknown[] | undefined,
@@ -161,11 +161,11 @@ export function toClause(name: string, field: string, options: SortInput, forms:
   const number = missingValues[type];
   const isGreatest = (where === '_last') === (order === 'asc');
   const missing = number === undefined || typeof where === 'number' ? where : isGreatest ? number : -number;
-  // An older generation may lack the field.
+  // `unmapped_type` is needed because an index built by an earlier version may lack the field.
   return { [field]: { ...common, missing, unmapped_type: type } };
 }
 
-/** @param at the place of the search or the inner hits that have it */
+/** @param at the JSON pointer of the search or the `inner_hits` that contains `highlight` */
 export function checkHighlight(
   compilation: Compilation,
   highlight: Schemas['SearchHighlight'] | undefined,
@@ -196,10 +196,13 @@ export function compileHighlight({
   };
 }
 
-/** The fields of a hit, unless the search names others. Programs for earlier releases do not expect the new ones. */
+/** The default fields of a hit. Fields indexed since 1.4.0 are left out, because older clients do not expect them. */
 const usualFields = sourceFields.filter((field) => !newFields.includes(field));
 
-/** Each name in a filter costs Elasticsearch time, so it also returns a few numbers that `toHit` then leaves out. */
+/**
+ * The fields to exclude from `_source`. Each name in the list costs Elasticsearch time, so the few copies of the plan's
+ * own amounts are not listed. `toHit` drops them instead.
+ */
 const unfetchedFields = [...internalFields.filter((field) => !(field in ownAmountsMapping)), ...longTexts];
 
 /** Lists the fields of a document that a search requests, in the order of the mapping. */
@@ -220,7 +223,8 @@ export const listNamedSource = (wanted: Schemas['SearchSource'] | undefined): re
  */
 export function compileFetch(wanted: Schemas['SearchSource'] | undefined): Fetch {
   const fields = listSourceFields(wanted);
-  // Elasticsearch compiles the list for each search, so the shorter one is faster. The rest also identifies the hit.
+  // Elasticsearch compiles the list of fields for each search, so the shorter list, `excludes`, is faster. The
+  // remaining source includes the fields that identify the hit.
   if (Bun.deepEquals(fields, usualFields)) return { _source: { excludes: unfetchedFields } };
   // An empty list would mean all fields.
   return { _source: fields.length === 0 ? false : [...fields], docvalue_fields: identityFields };

@@ -6,7 +6,7 @@ import { parentFields } from './fields.ts';
 import { nextStepMark } from './inner-hits.ts';
 import { listSourceFields, readCriterion, toSortValues } from './result-options.ts';
 
-// Earlier releases export it from this module.
+// Earlier releases export this function from this module.
 export { toAggregationResults } from './aggregation-results.ts';
 
 /** Options for the conversion of hits. */
@@ -17,7 +17,7 @@ export interface HitOptions {
   readonly source: Schemas['SearchSource'] | undefined;
   /** Inner hits of the whole request, by name. */
   readonly inner: ReadonlyMap<string, InnerHits>;
-  /** Whether hits may belong to several organizations, and so say to which. */
+  /** Whether hits may belong to several organizations, and so include `_org`. */
   readonly hasOrgs: boolean;
 }
 
@@ -50,7 +50,7 @@ interface Join {
   readonly parent?: string;
 }
 
-/** A hit has either the fields that identify it, or a source that includes them: see `compileFetch`. */
+/** Reads the join field from the hit's doc values or its source, whichever `compileFetch` has requested. */
 function readJoin({ fields, _source: source }: RawHit): Join {
   if (fields?.[joinField] === undefined) {
     const join = source?.[joinField] as Join | string;
@@ -87,7 +87,7 @@ function toInnerHits(
       if (options === undefined) throw new Error('the index returned inner hits that were not requested');
       const total = toTotal(hits) ?? { value: hits.hits.length, relation: 'gte' };
       const own = hits.hits.map((hit) => toHit(withScore(hit, options), { ...options, inner, hasOrgs }));
-      // The hits of a step on the way only carry those at the end of the path: see `compileNestedHits`.
+      // For a path with several steps, return only the inner hits of the last step: see `compileNestedHits`.
       if (!inner.has(name + nextStepMark)) return [name, { total, hits: own }];
       const carried = own.flatMap((hit) => hit.innerHits?.[name + nextStepMark]?.hits ?? []);
       return [name, { total, hits: carried.sort(byScoreAndId) }];
@@ -95,7 +95,7 @@ function toInnerHits(
   );
 }
 
-/** Unlike a hit, an inner hit that is sorted by its score has that only among its sort values. */
+/** Fills in the `_score` of a sorted inner hit, which Elasticsearch returns only among its sort values. */
 export function withScore(hit: RawHit, { sort = ['_score'] }: Pick<InnerHits, 'sort'>): RawHit {
   const score = hit.sort?.[sort.findIndex((criterion) => readCriterion(criterion)[0] === '_score')];
   return typeof score === 'number' ? { ...hit, _score: score } : hit;

@@ -1,6 +1,7 @@
 /**
- * Elasticsearch accepts several spellings of a search, and Kibana writes others than the contract's schema. This rewrites
- * those that `SearchRequest` lists in words. Whatever has no exact equivalent stays, so that the schema refuses it.
+ * Normalizes a search before it is validated, for example `aggregations` to `aggs`. Elasticsearch accepts several
+ * spellings, and Kibana uses some that the contract's schema lacks. The description of `SearchRequest` lists those that
+ * are rewritten. Anything without an exact equivalent stays, so that the schema refuses it.
  */
 
 import { attributesMap } from '../../es/entries.ts';
@@ -26,7 +27,7 @@ const toLowerCase: Respell = (value) => (typeof value === 'string' ? value.toLow
 export const toNumber: Respell = (value) =>
   typeof value === 'string' && /^-?\d{1,15}(\.\d{1,15})?$/.test(value) ? Number(value) : value;
 
-/** Of all bodies, only a search has other spellings than those of its schema. */
+/** Normalizes the body of `POST /v1/search`. Any other body is returned unchanged. */
 export const respellBody = (body: unknown, check: Check): unknown =>
   check === checkSearchRequest ? respellSearch(body as Json) : body;
 
@@ -80,7 +81,7 @@ function respellSort(criterion: Json): Json {
   if (typeof criterion === 'string') return toField(criterion);
   return mapOnlyEntry(criterion, (field, order) => {
     if (!isObject(order)) return { [toField(field)]: toLowerCase(order) };
-    // The schema allows only mapped fields.
+    // `unmapped_type` can be dropped, because the schema allows only mapped fields.
     const { unmapped_type: _, ...options } = order;
     return { [toField(field)]: respellSearch(options) };
   });
@@ -136,7 +137,7 @@ export function toDateOfTime(time: string, bound: string): string {
 
 const formatDate = (ms: number) => new Date(ms).toISOString().slice(0, 10);
 
-/** Only a text has a separate field for its whole value. */
+/** Removes `.keyword` from a field that is already a keyword. Only text fields have such a subfield. */
 export function toField(name: string): string {
   const plain = withoutKeyword(name);
   // `attributes.keyword` is an attribute like any other.

@@ -9,7 +9,7 @@ import { toSentName } from './hidden-steps.ts';
 import type { TermsInput } from './input.ts';
 import { checkNumber } from './leaves.ts';
 
-/** Dates in results are days. */
+/** Date keys in results have no time of day. */
 const dayFormat = 'yyyy-MM-dd';
 
 /** @param inner the compiled inner aggregations */
@@ -30,7 +30,7 @@ export function buildTerms(
   return {
     field,
     size,
-    // An attribute's name has no special characters.
+    // An attribute's name has no special characters, so it needs no escaping in this regular expression.
     ...(prefix !== '' && !hasKeys && { include: `${prefix}.*` }),
     ...chooseValues(compilation, terms, at),
     ...(readType(field) === 'date' && { format: dayFormat }),
@@ -73,7 +73,10 @@ function chooseValues(compilation: Compilation, terms: TermsInput, at: string) {
   };
 }
 
-/** After a capital that must match exactly, each word can double the states of the automaton. */
+/**
+ * A text with more words than this is matched in any case. After a capital that must match exactly, each further word
+ * can double the states of Lucene's automaton.
+ */
 const maxWordsWithCase = 5;
 
 /** Returns a regular expression of Lucene, in which no character of the text is an operator. */
@@ -94,7 +97,7 @@ function toBucketValue(
 ) {
   const type = readType(field);
   const day = type === 'date' ? toDay(String(value)) : Number.NaN;
-  // JavaScript also reads February 30, and years that the index cannot hold.
+  // JavaScript also parses February 30, and years that the index cannot hold, so check the range and the round trip.
   const date = day >= toDay('0001-01-01') && day <= toDay('9999-12-31') ? toDate(day) : undefined;
   if (date?.startsWith(toIso(String(value)))) return date;
   const wanted = type === 'keyword' ? 'string' : type === 'boolean' ? type : 'number';
@@ -108,7 +111,10 @@ function toOrder({ _count, _key }: NonNullable<Schemas['TermsAggregation']['orde
   return _key === undefined ? { _count: _count ?? 'desc' } : { _key };
 }
 
-/** Elasticsearch can order by a metric behind nested steps, but not behind a join, which runs after buckets are chosen. */
+/**
+ * Returns the `order` for sorting buckets by an inner metric. Elasticsearch can reach a metric inside `nested`
+ * aggregations, but not inside a join, which runs after the buckets are chosen.
+ */
 function toMetricOrder(
   compilation: Compilation,
   { name, statistic, order }: NonNullable<TermsInput['orderBy']>,
@@ -123,7 +129,8 @@ function toMetricOrder(
   }
   const { stats, avg, min, max, sum, value_count, cardinality } = metric ?? {};
   const fitting = statistic === undefined ? (avg ?? min ?? max ?? sum ?? value_count) : stats;
-  // The ordering metric is calculated for every value of the field, so its samples would escape the limit on buckets.
+  // The ordering metric is calculated for every value of the field, not only for the returned buckets. So the limit on
+  // buckets would not bound the memory of a `cardinality`.
   if (cardinality !== undefined)
     compilation.fault(
       member(at, 'order'),

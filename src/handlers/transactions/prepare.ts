@@ -25,14 +25,14 @@ export interface Preparation {
   readonly signal: AbortSignal;
   readonly strict: boolean;
   readonly updatesBenchmark: boolean;
-  /** Holds the prepared plans. */
+  /** The share of the memory budget to which the prepared plans are charged. */
   readonly reservation: Reservation;
 }
 
 export interface Prepared {
-  /** For each requested write. */
+  /** One result for each requested write, in order. */
   readonly results: readonly (TransactionWrite | Refusal)[];
-  /** Empty without `updatesBenchmark`. */
+  /** The plans that enter or leave a market. Empty without `updatesBenchmark`. */
   readonly moves: readonly MarketMove[];
 }
 
@@ -80,7 +80,7 @@ export async function prepareWrites(
   return { results, moves };
 }
 
-/** Redis compares each plan only with the stored ones, so it would miss an ID that two writes add. */
+/** Refuses an objectId that two writes share. Redis would miss that, since it compares only with stored plans. */
 function claimIds(users: Map<string, number>, ids: readonly string[], index: number): Refusal | undefined {
   const id = ids.find((each) => users.has(each));
   if (id !== undefined)
@@ -118,7 +118,7 @@ function preparePatch(
 ): TransactionWrite | Refusal {
   if (patch === undefined) return invalidPatch('A `patch` needs a partial plan in `patch`.');
   if (current === undefined) return missing();
-  // A patch that is right for its revision may make no sense for another.
+  // Check the revision before applying the patch, which may make no sense for another revision.
   if (current.revision !== `${revision}`) return outdated(current.revision);
   const advice = { toReplaceRates: usePut, toRemove: usePut };
   const terms = { rules: context.insurance.writeRules, caller, maxBytes: context.bodyBytes, strict, advice };

@@ -49,7 +49,7 @@ export function outdated(revision: string): Refusal {
   return { refused: problem('precondition-failed', { detail }) };
 }
 
-/** Throws `Failure('unavailable')` for a refusal that a later attempt may not get. */
+/** Converts Redis's refusal of one write. Throws `Failure('unavailable')` instead if a retry may succeed. */
 export function toRefusal(
   refusal: WriteRefusal,
   principal: Principal,
@@ -81,13 +81,13 @@ export function toRefusal(
   }
 }
 
-/** So that each of 50 writes has its share of the 1,000 errors that an answer lists. */
+/** A response lists at most 1,000 errors, which leaves 20 for each of a transaction's 50 writes. */
 const maxFaultsPerWrite = 20;
 
 /**
- * Returns the first problem with the faults of all.
+ * Returns the problem of the first refused write, with the faults of all refused writes.
  *
- * @param refusals for each write
+ * @param refusals one item for each write; undefined if that write was not refused
  */
 export function refuseAll(writes: readonly RequestedWrite[], refusals: readonly (Refusal | undefined)[]) {
   const first = refusals.findIndex((refusal) => refusal !== undefined);
@@ -97,11 +97,14 @@ export function refuseAll(writes: readonly RequestedWrite[], refusals: readonly 
     refusal === undefined ? [] : locate(`/writes/${index}`, writes[index]?.action, refusal),
   );
   const detail = `Nothing was written, because of ${writes[first]?.objectId}. ${answer.body.detail}`;
-  // The compiler does not see that the body still belongs to its status.
+  // TypeScript does not see that the body still belongs to its status.
   return { ...answer, body: { ...answer.body, detail, errors } } as typeof answer;
 }
 
-/** Only a `put` has the plan that its faults point into. */
+/**
+ * Points a write's faults into the transaction's body. Only a `put` contains its plan, so for other actions, the
+ * pointer into the plan becomes part of the message.
+ */
 function locate(
   write: string,
   action: RequestedWrite['action'] | undefined,
