@@ -43,9 +43,13 @@ export class FetchConnection extends BaseConnection {
     try {
       const response = await fetch(`${origin}${pathname.replace(/\/$/, '')}${path}${query}`, {
         method,
-        // Node's type allows several values for a header, which the client never sends. `own` turns off compression,
-        // which would take more CPU than it saves.
-        headers: { ...(headers as Record<string, string>), ...own, ...(this.headers as typeof own) },
+        // Node's type allows several values for a header, which the client never sends. Compression is turned off,
+        // because it would take more CPU than it saves.
+        headers: {
+          ...(headers as Record<string, string>),
+          ...noCompression,
+          ...(this.headers as typeof noCompression),
+        },
         // The client sends no streams.
         ...(body != null && { body: body as string | Buffer<ArrayBuffer> }),
         signal: ending.signal,
@@ -75,4 +79,4 @@ export class FetchConnection extends BaseConnection {
   override async close(): Promise<void> {}
 }
 
-const own = { 'accept-encoding': 'identity' };
+const noCompression = { 'accept-encoding': 'identity' };

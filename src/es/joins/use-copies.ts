@@ -44,14 +44,14 @@ function rewriteAggregation(aggregation: Aggregation, org: Org): Aggregation {
 function onPlans(aggregation: Aggregation, org: Org): Aggregation | undefined {
   const { children, aggs } = aggregation;
   if (children?.type === copiedRelation)
-    return skipIdleSteps(withInner({ nested: { path: copiesPath } }, aggs, onCopies, org));
+    return dropMatchAllFilters(withInner({ nested: { path: copiesPath } }, aggs, onCopies, org));
   return readAggregation(aggregation).reads === 'join'
     ? undefined
     : withInner(aggregation, aggs, onPlans, org);
 }
 
 /** Removes the compiler's wrapper filters that have become `match_all`, because each would still collect every copy. */
-function skipIdleSteps(step: Aggregation | undefined): Aggregation | undefined {
+function dropMatchAllFilters(step: Aggregation | undefined): Aggregation | undefined {
   const visible = step?.aggs?.[visiblePart];
   const moved = visible?.aggs?.[movedPart];
   if (moved === undefined || !visible?.filter?.match_all) return step;

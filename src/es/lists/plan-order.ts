@@ -61,19 +61,19 @@ export function readPrice(
 ): { readonly [Name in Price]?: number } {
   const key = order.replace('-', '');
   if (key !== 'deductible' && key !== 'outOfPocketLimit') return {};
-  if (typeof value !== 'number' || value === 0 || value >= beyondAll) return {};
-  return { [key]: value < 2 * free ? 0 : value };
+  if (typeof value !== 'number' || value === 0 || value >= missingScore) return {};
+  return { [key]: value < 2 * zeroScore ? 0 : value };
 }
 
 /**
  * The score of a missing amount in ascending order. It exceeds all amounts, and Elasticsearch can still represent it.
  */
-const beyondAll = 1e30;
+const missingScore = 1e30;
 /**
  * The score of the amount 0. It ranks above a missing amount, which scores 0 in descending order. Added to any other
  * amount, it is rounded away.
  */
-const free = 1e-30;
+const zeroScore = 1e-30;
 
 /** Makes an amount the score of the documents that match the clauses. */
 function amount(field: string, isDescending: boolean, clauses: readonly Query[]): Query {
@@ -81,8 +81,8 @@ function amount(field: string, isDescending: boolean, clauses: readonly Query[])
     function_score: {
       query: { bool: { filter: [...clauses] } },
       functions: [
-        { field_value_factor: { field, missing: isDescending ? 0 : beyondAll } },
-        { filter: { exists: { field } }, weight: free },
+        { field_value_factor: { field, missing: isDescending ? 0 : missingScore } },
+        { filter: { exists: { field } }, weight: zeroScore },
       ],
       score_mode: 'sum',
       boost_mode: 'replace',

@@ -18,6 +18,6 @@ export function toCustomWords(
   const keys = words.map(({ key }) => key);
   const isLiteral = findsNothing === true || matchRuns(keys, negation).length > 0;
   const filler = new Set(isLiteral ? [] : ignored.flatMap((run) => run.split(' ')));
-  const telling = text.split(/\s+/).filter((word) => word !== '' && !filler.has(word));
-  return { typed: telling.join(' '), isLiteral, spellings };
+  const significant = text.split(/\s+/).filter((word) => word !== '' && !filler.has(word));
+  return { typed: significant.join(' '), isLiteral, spellings };
 }

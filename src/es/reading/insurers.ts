@@ -24,11 +24,11 @@ const mistakable = [
   'health (?:alliance|first|net|partners)|(?:bright|buckeye|first|magnolia|select|superior) health|care (?:first|source)|well care',
 ].join('|');
 
-/** @param isTelling whether the word at a position is neither a filter value, such as "gold," nor a filler word */
+/** @param isDistinctive whether the word at a position is neither a filter value, such as "gold," nor a filler word */
 export function findInsurers(
   words: readonly Word[],
   { known, nearest, values }: Vocabulary,
-  isTelling: (at: number) => boolean,
+  isDistinctive: (at: number) => boolean,
 ): Meaning[] {
   const keys = words.map(({ key }) => key);
   const insurers = (values['issuer'] ?? []).map(describe);
@@ -54,7 +54,7 @@ export function findInsurers(
   };
   return [
     ...listRuns(keys, maxNameWords)
-      .filter((run) => run.keys.some((_, at) => isTelling(run.start + at)))
+      .filter((run) => run.keys.some((_, at) => isDistinctive(run.start + at)))
       .flatMap((run) =>
         toMeaning(
           run,

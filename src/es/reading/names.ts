@@ -19,7 +19,7 @@ import {
 export function findNames(
   keys: readonly string[],
   { nearest }: Vocabulary,
-  isTelling: (at: number) => boolean,
+  isDistinctive: (at: number) => boolean,
   issuers: readonly string[],
 ): Meaning[] {
   const plans = nearest.filter(({ issuer }) => issuers.length === 0 || issuers.includes(issuer));
@@ -27,10 +27,10 @@ export function findNames(
   const nameKeys = new Set([...names.values()].flatMap(toKeys));
   return listRuns(keys, maxWords).flatMap((run) => {
     const joined = run.keys.join('');
-    const telling = run.keys.filter((_, at) => isTelling(run.start + at));
-    const isCompound = telling.length === 2 && nameKeys.has(joined) && !/\d/.test(joined);
+    const distinctive = run.keys.filter((_, at) => isDistinctive(run.start + at));
+    const isCompound = distinctive.length === 2 && nameKeys.has(joined) && !/\d/.test(joined);
     const name = names.get(joined) ?? (isCompound ? joined : undefined);
-    return name !== undefined && telling.length > 0 ? [{ ...run, name }] : [];
+    return name !== undefined && distinctive.length > 0 ? [{ ...run, name }] : [];
   });
 }
 
@@ -38,17 +38,17 @@ export function findNames(
 export function readSingleWords(
   words: readonly Word[],
   { known, nearest }: Vocabulary,
-  isTelling: (at: number) => boolean,
+  isDistinctive: (at: number) => boolean,
 ): Meaning[] {
   const keys = words.map(({ key }) => key);
   const names = nearest.map(({ planName }) => toParts(planName));
   const beginsPair = (at: number) => names.some((parts) => hasRun(parts, keys.slice(at, at + 2)));
   const isDropped = ({ key, typed }: Word, at: number) => {
     // Keep "county" after an unrecognized word, so that an unknown county is not corrected to a plan's name as a typo.
-    if (key === 'county') return !isTelling(at - 1);
+    if (key === 'county') return !isDistinctive(at - 1);
     if (!weakWords.has(key)) return emptyWords.has(key);
     if (words.length === 1) return !known.has(typed);
-    return !(isTelling(at - 1) && beginsPair(at - 1)) && !(isTelling(at + 1) && beginsPair(at));
+    return !(isDistinctive(at - 1) && beginsPair(at - 1)) && !(isDistinctive(at + 1) && beginsPair(at));
   };
   const toName = ({ typed }: Word) => {
     const usual = abbreviations.get(typed.toLowerCase()) ?? typed;

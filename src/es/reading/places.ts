@@ -27,11 +27,11 @@ const famousSize = 60;
 
 const hasCode = (keys: readonly string[]) => keys.some((key) => /^\d{5}$/.test(key));
 
-/** @param isTelling whether the word at a position is neither a filter value, such as "gold," nor a filler word */
+/** @param isDistinctive whether the word at a position is neither a filter value, such as "gold," nor a filler word */
 export function findPlaces(
   words: readonly Word[],
   { known, nearest, values, isCustomValue, inCustom }: Vocabulary,
-  isTelling: (at: number) => boolean,
+  isDistinctive: (at: number) => boolean,
   facts: readonly Meaning[],
   findCounties: FindCounties,
 ): Meaning[] {
@@ -44,13 +44,13 @@ export function findPlaces(
     inCustom?.has(words[at]?.typed ?? '') ||
     names.some(
       ([issuer, plan]) =>
-        issuer.includes(keys[at] ?? '') || (isTelling(at + 1) && hasRun(plan, keys.slice(at, at + 2))),
+        issuer.includes(keys[at] ?? '') || (isDistinctive(at + 1) && hasRun(plan, keys.slice(at, at + 2))),
     );
-  const isUnexplained = keys.map((_, at) => isTelling(at) && !isInName(at));
+  const isUnexplained = keys.map((_, at) => isDistinctive(at) && !isInName(at));
   const states = facts.filter(({ filter }) => filter?.conditions.state);
   const choose = ({ start, end, keys: run }: Run): NamedCounty | undefined => {
     const isCounty = run.length > 1 && /^(?:county|parish|borough)$/.test(run.at(-1) ?? '');
-    const isAnnounced = /^(?:in|near|around|zip)$/.test(keys[start - 1] ?? '') && isTelling(start);
+    const isAnnounced = /^(?:in|near|around|zip)$/.test(keys[start - 1] ?? '') && isDistinctive(start);
     if (!isCounty && !isAnnounced && !isUnexplained.slice(start, end).includes(true)) return undefined;
     const isCertain = isCounty || isAnnounced || hasCode(run);
     const mayBeSmall = isCertain || run.length > 1 || states.some((state) => state.start === end);

@@ -75,23 +75,23 @@ function listMeanings(text: string, words: readonly Word[], vocabulary: Vocabula
   const keys = words.map(({ key }) => key);
   const single = findFacts(words, vocabulary, world.thisYear);
   const facts = [...findAmounts(keys), ...single, ...findSpans(keys, single, vocabulary)];
-  const telling = keys.map(
+  const distinctive = keys.map(
     (key, at) => !isFiller(key) && !facts.some(({ start, end }) => start <= at && at < end),
   );
-  const isTelling = (at: number) => telling[at] === true;
+  const isDistinctive = (at: number) => distinctive[at] === true;
   const filters = [
     ...facts,
-    ...findInsurers(words, vocabulary, isTelling),
-    ...findPlaces(words, vocabulary, isTelling, facts, world.findCounties),
+    ...findInsurers(words, vocabulary, isDistinctive),
+    ...findPlaces(words, vocabulary, isDistinctive, facts, world.findCounties),
   ];
   const issuers = filters.flatMap(({ filter }) => filter?.conditions.issuer ?? []);
   return [
     ...matchRuns(keys, literalPhrases).map((run) => ({ ...run, name: toTyped(words, run) })),
     ...filters,
     ...findNegations(text, words, filters, vocabulary),
-    ...findNames(keys, vocabulary, isTelling, issuers),
+    ...findNames(keys, vocabulary, isDistinctive, issuers),
     ...matchRuns(keys, emptyPhrases),
-    ...readSingleWords(words, vocabulary, isTelling),
+    ...readSingleWords(words, vocabulary, isDistinctive),
   ];
 }
 

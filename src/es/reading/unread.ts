@@ -87,12 +87,12 @@ export function findUnread(
   };
   /** Adds what a word applies to: the next meaning that is not ignored or, at the end, the one before it. */
   const withOperand = ({ start, end, keys: [key] }: Run) => {
-    const telling = meanings.filter(({ filter, name }) => filter ?? name);
-    const next = key === '+' ? undefined : telling.find((meaning) => meaning.start >= end);
+    const significant = meanings.filter(({ filter, name }) => filter ?? name);
+    const next = key === '+' ? undefined : significant.find((meaning) => meaning.start >= end);
     if (next !== undefined) return { start, end: next.end };
     const isLast = key === '+' || end === keys.length;
     return isLast
-      ? { start: telling.findLast((meaning) => meaning.end <= start)?.start ?? start, end }
+      ? { start: significant.findLast((meaning) => meaning.end <= start)?.start ?? start, end }
       : { start, end: keys.length };
   };
   const withBothSides = ({ start, end }: Run) => ({
