@@ -50,21 +50,22 @@ export const openPointInTime = (request: Requests['openPointInTime'], context: C
   });
 
 /** @param name the property of the body that has the IDs */
-const closing = (kind: SnapshotKind, name: string) => (request: Requests['closeScroll'], context: Context) =>
-  respond<Schemas['ClosedSnapshots']>(request, context, async (reader) => {
-    const options = readOrRefuse((translation) => readOptions(translation, readBody(request), '', [name]));
-    const given = options[name] ?? null;
-    if (Array.isArray(given) && given.length > maxClosed)
-      throw toRefusal([{ pointer: `/${name}`, detail: `must have at most ${maxClosed} IDs` }]);
-    const snapshots = await Promise.all(
-      listItems(given, `/${name}`).map(({ value, at }) => unseal(reader, kind, value, at)),
-    );
-    for (const snapshot of snapshots) await closePages(context, snapshot);
-    return { outline: { succeeded: true, num_freed: snapshots.length }, warnings: [] };
-  });
+const createCloseHandler =
+  (kind: SnapshotKind, name: string) => (request: Requests['closeScroll'], context: Context) =>
+    respond<Schemas['ClosedSnapshots']>(request, context, async (reader) => {
+      const options = readOrRefuse((translation) => readOptions(translation, readBody(request), '', [name]));
+      const given = options[name] ?? null;
+      if (Array.isArray(given) && given.length > maxClosed)
+        throw toRefusal([{ pointer: `/${name}`, detail: `must have at most ${maxClosed} IDs` }]);
+      const snapshots = await Promise.all(
+        listItems(given, `/${name}`).map(({ value, at }) => unseal(reader, kind, value, at)),
+      );
+      for (const snapshot of snapshots) await closePages(context, snapshot);
+      return { outline: { succeeded: true, num_freed: snapshots.length }, warnings: [] };
+    });
 
 /** `DELETE /v1/elastic/_search/scroll` */
-export const closeScroll = closing('scroll', 'scroll_id');
+export const closeScroll = createCloseHandler('scroll', 'scroll_id');
 
 /** `DELETE /v1/elastic/_pit` */
-export const closePointInTime = closing('pit', 'id');
+export const closePointInTime = createCloseHandler('pit', 'id');

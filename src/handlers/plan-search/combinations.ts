@@ -25,11 +25,11 @@ export const someOf = (should: JsonObject[], minimum: number): JsonObject =>
  * Merges `term` clauses on the same field into one `terms`. Front ends send a `term` for each checked facet value. The
  * result is equivalent only for alternatives whose scores are not used.
  */
-export function mergeTicks(
+export function mergeTermClauses(
   alternatives: readonly JsonObject[],
   noteOrigin: (merged: JsonObject) => JsonObject,
 ): JsonObject[] {
-  const ticks = alternatives.map((clause) => {
+  const candidates = alternatives.map((clause) => {
     const [field = '', operand = null] =
       Object.entries(isObject(clause['term']) ? clause['term'] : {})[0] ?? [];
     const value =
@@ -37,7 +37,7 @@ export function mergeTicks(
     const isPlain = typeof value === 'string' || typeof value === 'number';
     return { clause, field, value, group: isPlain ? `${typeof value} ${field}` : clause };
   });
-  return [...Map.groupBy(ticks, ({ group }) => group).values()].flatMap<JsonObject>((same) => {
+  return [...Map.groupBy(candidates, ({ group }) => group).values()].flatMap<JsonObject>((same) => {
     const [first, second] = same;
     if (first === undefined || second === undefined) return first?.clause ?? [];
     return noteOrigin({ terms: { [first.field]: same.map(({ value }) => value) } });

@@ -56,7 +56,7 @@ function listWordClauses(query: Query, entry = '', isInChild = false): WordClaus
 }
 
 /** Returns the distinct clauses whose words should be highlighted, rewritten to search the index field `field`. */
-function toMarking(
+function toHighlightClauses(
   all: readonly WordClause[],
   { pattern, requiresFieldMatch }: LaterHighlight,
   field: string,
@@ -89,8 +89,8 @@ function toCustomClauses(all: readonly WordClause[], wanted: readonly LaterHighl
     ),
   );
   const targets = [...new Map(expanded).values()]
-    .map((each) => ({ ...each, marking: toMarking(all, each, wordsField) }))
-    .filter(({ marking }) => marking.length > 0);
+    .map((each) => ({ ...each, clauses: toHighlightClauses(all, each, wordsField) }))
+    .filter(({ clauses }) => clauses.length > 0);
   if (targets.length > maxCustomFields)
     throw new TooCostlyError(`Name at most ${maxCustomFields} custom fields.`);
   const exactNames = targets.map(({ pattern }) => pattern).filter((pattern) => !pattern.endsWith('*'));
@@ -103,7 +103,7 @@ function toCustomClauses(all: readonly WordClause[], wanted: readonly LaterHighl
             must_not: exactNames.map(hasName),
           },
         };
-  const groups = Map.groupBy(targets, ({ marking, sizes }) => JSON.stringify([marking, sizes]));
+  const groups = Map.groupBy(targets, ({ clauses, sizes }) => JSON.stringify([clauses, sizes]));
   return [...groups.values()].flatMap((group, index) => {
     const [first] = group;
     if (first === undefined) return [];
@@ -114,7 +114,7 @@ function toCustomClauses(all: readonly WordClause[], wanted: readonly LaterHighl
       _source: [nameField],
       highlight: compileHighlight({ ...first.tags, fields: { [wordsField]: first.sizes } }),
     };
-    const query = { bool: { must: [anyOf(first.marking)], filter: [anyOf(patterns.map(toNameFilter))] } };
+    const query = { bool: { must: [anyOf(first.clauses)], filter: [anyOf(patterns.map(toNameFilter))] } };
     return [{ nested: { path: entriesPath, query, ignore_unmapped: true, inner_hits } }];
   });
 }
@@ -131,7 +131,7 @@ function toSecondSearch({ search, laterHighlights }: PlanSearch) {
   const fields = Object.fromEntries(byField.map(([field, { sizes }]) => [field, sizes]));
   return {
     should: [
-      ...byField.flatMap(([field, each]) => toMarking(all, each, field)),
+      ...byField.flatMap(([field, each]) => toHighlightClauses(all, each, field)),
       ...toCustomClauses(all, custom),
     ],
     highlight: own[0] && compileHighlight({ ...own[0].tags, fields }),

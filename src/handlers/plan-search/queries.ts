@@ -3,7 +3,7 @@
 import type { Json, JsonObject } from '../../lib/json/value.ts';
 import { occurrences } from '../search/clause-parts.ts';
 import { member, searchBounds } from '../search/compilation.ts';
-import { mergeTicks, nothing } from './combinations.ts';
+import { mergeTermClauses, nothing } from './combinations.ts';
 import { readPath } from './fields.ts';
 import { ignored } from './ignored-options.ts';
 import { translateInnerHits } from './inner-hits.ts';
@@ -73,7 +73,7 @@ function translateBool(translation: Translation, given: Json, place: Place): Jso
     // Merging changes scores, so it is skipped inside `nested`, whose inner hits have scores even in a filter.
     const clauses =
       areAlternatives && !isScored && place.path === ''
-        ? mergeTicks(written, (merged) => translation.derived(member(place.at, name), merged))
+        ? mergeTermClauses(written, (merged) => translation.derived(member(place.at, name), merged))
         : written;
     if (clauses.length > 0) bool[name] = clauses;
     else delete bool[name];

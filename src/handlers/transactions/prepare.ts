@@ -46,7 +46,7 @@ export async function prepareWrites(
   const { context, caller, signal, updatesBenchmark, reservation } = preparation;
   const results: (TransactionWrite | Refusal)[] = [];
   const moves: MarketMove[] = [];
-  const users = new Map<string, number>();
+  const writeIndexById = new Map<string, number>();
   let bytes = 0;
   for (const [index, write] of writes.entries()) {
     await nextTurn(signal);
@@ -64,11 +64,11 @@ export async function prepareWrites(
     else result = await prepareUndo(preparation, write, current);
     if (!('refused' in result)) result = { ...result, facts: encodeFacts({ marks: write.marks }) };
     const document = 'refused' in result ? undefined : result.document;
-    const repeated = claimIds(users, document?.objects ?? [objectId], index);
+    const repeated = claimIds(writeIndexById, document?.objects ?? [objectId], index);
     results.push(repeated ?? result);
 
     bytes += Math.max(document?.body.length ?? 0, current?.body.length ?? 0);
-    if (index > 0 && (bytes > transactionLimits.bytes || users.size > transactionLimits.objects))
+    if (index > 0 && (bytes > transactionLimits.bytes || writeIndexById.size > transactionLimits.objects))
       throw transactionTooLarge();
     holdPlans(reservation, document?.body.length ?? 0);
     if (updatesBenchmark && !('refused' in result) && result.operation !== 'check') {
@@ -81,14 +81,18 @@ export async function prepareWrites(
 }
 
 /** Refuses an objectId that two writes share. Redis would miss that, since it compares only with stored plans. */
-function claimIds(users: Map<string, number>, ids: readonly string[], index: number): Refusal | undefined {
-  const id = ids.find((each) => users.has(each));
+function claimIds(
+  writeIndexById: Map<string, number>,
+  ids: readonly string[],
+  index: number,
+): Refusal | undefined {
+  const id = ids.find((each) => writeIndexById.has(each));
   if (id !== undefined)
     return invalid(
       'objectId',
-      `The objectId ${id} is also in /writes/${users.get(id)}. Each can appear only once.`,
+      `The objectId ${id} is also in /writes/${writeIndexById.get(id)}. Each can appear only once.`,
     );
-  for (const each of ids) users.set(each, index);
+  for (const each of ids) writeIndexById.set(each, index);
   return undefined;
 }
 
