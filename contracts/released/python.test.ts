@@ -14,17 +14,18 @@ const top = makeFolder();
 
 /** Programs that users have written for released versions. They never change, and every later version serves them. */
 const released = [
-  ['contracts/released/35fe549.yaml', 'contracts/released/use_client_35fe549.py'],
-  ...listSince('91b6455').map(({ commit }) => [
+  ['35fe549', 'contracts/released/35fe549.yaml', 'contracts/released/use_client_35fe549.py'],
+  ...listSince('91b6455').map(({ name, commit }) => [
+    name,
     `contracts/released/${commit}.yaml`,
     'contracts/released/use_client_91b6455.py',
   ]),
-  ['openapi.yaml', 'contracts/released/use_client_91b6455.py'],
+  ['this version', 'openapi.yaml', 'contracts/released/use_client_91b6455.py'],
 ];
 
 test.each(released)(
-  'a Python client that is generated from %s works',
-  async (contract = '', program = '') => {
+  'a Python client that is generated from the contract of %s works',
+  async (_, contract = '', program = '') => {
     const folder = join(top, basename(contract));
     const env = {
       PATH: `${tools}:${process.env['PATH']}`,

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'bun:test';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { call } from '../../test/support/planbase.ts';
 import { planNumber, unique } from '../../test/support/plans.ts';
 import { createPlans } from '../../test/support/searchable.ts';
 import { openOrg, put } from '../../test/support/transactions.ts';
-import { listSince } from '../../test/upgrade/releases.ts';
+import { listSince, toReleaseName } from '../../test/upgrade/releases.ts';
 
 /*
  * A program of a released version meets a plan with benefits: each member that it knows is there, with its type, and
@@ -29,7 +29,8 @@ const imported = {
 await createPlans([imported]);
 
 const files = readdirSync(import.meta.dir).filter((name) => name.endsWith('.yaml'));
-describe.each(files)('a reader of %s', (file) => {
+const contracts = files.map((file) => [toReleaseName(basename(file, '.yaml')), file]);
+describe.each(contracts)('a reader of %s', (_, file) => {
   const text = readFileSync(join(import.meta.dir, file), 'utf8').replaceAll(
     'additionalProperties: false',
     '',
@@ -72,9 +73,9 @@ describe.each(files)('a reader of %s', (file) => {
   });
 });
 
-test.each(listSince('5d26b2ef').map(({ commit }) => commit))(
+test.each(listSince('5d26b2ef').map(({ name, commit }) => [name, commit]))(
   'a reader of %s that rejects unknown properties reads the history and the market of a transaction',
-  async (commit) => {
+  async (_, commit) => {
     const { get, send, transact, newPlan } = await openOrg();
     const [first, second] = [1, 2].map(() => newPlan({ state: 'TX', planYear: 2027, metalLevel: 'Silver' }));
     const since = (await transact([put(first)])).items[0].revision;

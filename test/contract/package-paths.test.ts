@@ -50,7 +50,9 @@ const readPackage = (commit: string) =>
 const listSpellings = (path: string) =>
   /(?<!\.d)\.tsx?$/.test(path) ? ['', '.js'].map((extension) => path.replace(/\.tsx?$/, extension)) : [];
 
-describe.each(listSince('5d26b2ef').map(({ commit }) => commit))('the package of %s', (commit) => {
+const packages = listSince('5d26b2ef').map(({ name, commit }) => [name, commit]);
+
+describe.each(packages)('the package of %s', (_, commit) => {
   const released = readPackage(commit);
 
   test('every path resolves', () => {

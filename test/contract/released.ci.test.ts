@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import { expandIndex } from '../../generator/read/expand.ts';
 import { listNames, type Names } from '../../workshop/contract/names.ts';
 import { evolve } from '../evolution/changes.ts';
+import { toReleaseName } from '../upgrade/releases.ts';
 
 /**
  * Programs written for a released version keep working. These are the only differences that look like a break, by
@@ -125,9 +126,9 @@ function findBreaks(released: string, contract = readFileSync('openapi.yaml', 'u
   return [...new Set(breaks?.map(({ id, operation, path }) => `${operation} ${path} ${id}`))];
 }
 
-test.each(releases)(
+test.each(releases.map((commit) => [toReleaseName(commit), commit]))(
   'clients, commands, settings and dashboards of release %s keep working',
-  async (release) => {
+  async (_, release) => {
     const released: Names = JSON.parse(readFileSync(join(folder, `${release}.json`), 'utf8'));
     const names = await listNames();
     const removed = (['commands', 'settings', 'metrics'] as const).flatMap((kind) =>

@@ -42,9 +42,9 @@ const withoutLaterTerms = (declarations: string) =>
 const today = emitDeclarations(root);
 
 // If this fails, see compat/README.md.
-test.each(listSince('285f9293').map(({ commit }) => commit))(
+test.each(listSince('285f9293').map(({ name, commit }) => [name, commit]))(
   'the functions, classes, and types of %s keep their signatures',
-  (commit) => {
+  (_, commit) => {
     const packed = readFileSync(join(root, `contracts/released/${commit}.declarations.json.gz`));
     const released = JSON.parse(withoutLaterTerms(Buffer.from(Bun.gunzipSync(packed)).toString()));
     const isPromised = promisesEveryName.includes(commit)

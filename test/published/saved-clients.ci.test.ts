@@ -43,7 +43,9 @@ async function expectWhole(page: Page, copy: string): Promise<void> {
   expect(await page.getByLabel('Your notes').inputValue()).toBe('Quiere Oro, "sin deducible"');
 }
 
-describe.each(listSince('64e42169').map(({ site }) => site))('the list of %s opens whole', (name) => {
+const recordings = listSince('64e42169').map(({ name, site }) => [name, site]);
+
+describe.each(recordings)('the client list that %s saved opens whole', (_, name) => {
   const { storage, copy } = readRecorded('clients', name);
 
   test('from the browser, with the agency', async () => {

@@ -86,7 +86,7 @@ test('the files of an edition stay for seven days after it is replaced, however 
   expect([isWithin(first, last), await listPremiums(last)]).toEqual([false, [600, 650]]);
 });
 
-test('an edition that returns gets seven more days, even if that run ended before its cleanup', async () => {
+test('files that are published again stay seven more days, even if that run ended before its cleanup', async () => {
   const first = await publishOn('01', makeFolder(), texas(400));
   const folder = await publishOn('02', first, texas(500));
   const readContents = (site) => JSON.parse(readFileSync(join(site, 'planbase.json'), 'utf8')).contents;
@@ -124,7 +124,7 @@ test("another organization's plans can replace a folder's, but not join them", a
   expect((await openFolder(readFrom(folder))).manifest.org).toBe('other.example');
 });
 
-test('files that it did not write stay, even with names like its own', async () => {
+test('publish keeps files that it did not write, even with names like its own', async () => {
   let folder = makeFolder();
   const name = 'a'.repeat(20);
   const foreign = {
@@ -153,7 +153,7 @@ test.each([
   expect(readAll(folder)).toEqual({ [path]: text });
 });
 
-test('whichever write a run is interrupted at, the previous site is whole', async () => {
+test('the previous site stays complete, at whichever write publish is interrupted', async () => {
   const folder = makeFolder();
   await publish(folder, texas(400));
   // The page names the next contents only to download them early, and quotes from those of the manifest.
@@ -281,7 +281,7 @@ test('a folder of format 1 opens whole, and takes another state', () =>
   }));
 
 test.each(listSince('06dd27fa'))(
-  'so does the folder of $commit, with its declarations and drug data',
+  'a folder published by $name opens whole, with its declarations and drug data',
   (release) =>
     expectOpens(release.site, async (markets) =>
       expectImported(release, markets.quote, await markets.drugNames()),

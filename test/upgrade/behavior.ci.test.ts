@@ -17,7 +17,7 @@ import { expectedSince, missesWritesAfter } from './behavior/expected.ts';
 import { searchPlanIndex } from './behavior/plan-searches.ts';
 import { correctedSearches, largestSearches, makeSearch, reads } from './behavior/reads.ts';
 import { importPlans, makePlan, market, planIds, writePlan } from './behavior/writes.ts';
-import { releases } from './releases.ts';
+import { releases, toReleaseName } from './releases.ts';
 import { isInClone, unpackService } from './unpack-service.ts';
 
 const [olderCommit, newerCommit] = process.env['PLANBASE_TEST_SIDES']?.split(',') ?? [releases.at(-1).commit];
@@ -66,31 +66,34 @@ async function runClient(commit: string | undefined): Promise<Client> {
   return client;
 }
 
-describe.skipIf(!isInClone(olderCommit))(`a client of ${olderCommit}, with the seed ${seed},`, () => {
-  let older: Client;
-  let newer: Client;
-  beforeAll(async () => {
-    [older, newer] = await Promise.all([runClient(olderCommit), runClient(newerCommit)]);
-  });
+describe.skipIf(!isInClone(olderCommit))(
+  `a client of ${toReleaseName(olderCommit)}, with the seed ${seed},`,
+  () => {
+    let older: Client;
+    let newer: Client;
+    beforeAll(async () => {
+      [older, newer] = await Promise.all([runClient(olderCommit), runClient(newerCommit)]);
+    });
 
-  test('finds its own writes on each side', () => {
-    const unknown = older.missedAfter.filter((request) => !missesWritesAfter[olderCommit]?.test(request));
-    expect({ older: unknown, newer: newer.missedAfter }).toEqual({ older: [], newer: [] });
-  });
+    test('finds its own writes on each side', () => {
+      const unknown = older.missedAfter.filter((request) => !missesWritesAfter[olderCommit]?.test(request));
+      expect({ older: unknown, newer: newer.missedAfter }).toEqual({ older: [], newer: [] });
+    });
 
-  test('gets the same statuses, headers, and bodies, apart from additions and corrected results', () => {
-    const differences = listDifferences(older.exchanges, newer.exchanges);
-    const expected = Object.entries(expectedSince[olderCommit] ?? {});
-    expect(differences.filter((each) => !expected.some(([, explains]) => explains(each)))).toEqual([]);
-    const unused = expected.filter(([, explains]) => !differences.some(explains));
-    // Some results were wrong only on the local Elasticsearch 7.17, such as those with a boost around a join.
-    if (ownsNodes) expect(unused.map(([name]) => name)).toEqual([]);
-  });
+    test('gets the same statuses, headers, and bodies, apart from additions and corrected results', () => {
+      const differences = listDifferences(older.exchanges, newer.exchanges);
+      const expected = Object.entries(expectedSince[olderCommit] ?? {});
+      expect(differences.filter((each) => !expected.some(([, explains]) => explains(each)))).toEqual([]);
+      const unused = expected.filter(([, explains]) => !differences.some(explains));
+      // Some results were wrong only on the local Elasticsearch 7.17, such as those with a boost around a join.
+      if (ownsNodes) expect(unused.map(([name]) => name)).toEqual([]);
+    });
 
-  test('meets successes and refusals of every usual kind, and no error of the server', () => {
-    const statuses = new Set(newer.exchanges.map(({ status }) => status));
-    expect([...statuses].sort()).toEqual([
-      200, 201, 204, 304, 400, 401, 403, 404, 405, 409, 412, 415, 422, 428,
-    ]);
-  });
-});
+    test('gets successes and refusals of every usual kind, and no server error', () => {
+      const statuses = new Set(newer.exchanges.map(({ status }) => status));
+      expect([...statuses].sort()).toEqual([
+        200, 201, 204, 304, 400, 401, 403, 404, 405, 409, 412, 415, 422, 428,
+      ]);
+    });
+  },
+);

@@ -90,7 +90,7 @@ describe.skipIf(!isInClone(commit))("another version's rebuild", () => {
     await createSearchable();
   });
 
-  test('needs no operator and no further rebuild to repair that plan', async () => {
+  test('needs no operator and no further rebuild to repair the plan that lacks the newer fields', async () => {
     await until('the new field can be searched', waitMs, async () => (await countByNewField()).ok);
     expect(await (await countByNewField()).json()).toMatchObject({ count: 3 });
     expect(await store.redis.zcard(stack.names.key('rebuilds'))).toBe(1);

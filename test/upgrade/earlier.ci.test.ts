@@ -3,4 +3,4 @@ import { expectOpens } from './opens.ts';
 import { releases } from './releases.ts';
 
 for (const release of releases.slice(0, -1))
-  test.concurrent(`the store ${release.file} opens whole and takes writes`, () => expectOpens(release));
+  test.concurrent(`the store of ${release.name} opens whole and takes writes`, () => expectOpens(release));

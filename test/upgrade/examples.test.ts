@@ -1,16 +1,16 @@
 import { expect, test } from 'bun:test';
-import { readdirSync } from 'node:fs';
 import { isUnchanged, lacksMark } from '../../cli/examples/recognize.ts';
 import { listExamples } from '../../cli/examples.ts';
 import { instance, token } from '../support/planbase.ts';
+import { listSince } from './releases.ts';
 
 const examples = await listExamples({ instance, token: await token({ org: 'example.com' }) });
 const folder = `${import.meta.dir}/stores`;
 
 // The first two releases had no examples.
-test.each(readdirSync(folder).filter((file) => !/35fe549|91b6455/.test(file)))(
-  'every example in %s is recognized, so that it can be marked and removed',
-  async (file) => {
+test.each(listSince('b7f022f6').map(({ name, file }) => [name, file]))(
+  'every example in the store of %s is recognized, so that it can be marked and removed',
+  async (_, file) => {
     const text = new TextDecoder().decode(Bun.gunzipSync(await Bun.file(`${folder}/${file}`).bytes()));
     const written = text
       .trimEnd()

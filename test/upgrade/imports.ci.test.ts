@@ -55,8 +55,8 @@ function listDistinctImports(commit: string) {
   return listImports(commit).filter((each) => !later.includes(toContent(each)));
 }
 
-for (const { file } of releases) {
-  test.concurrent(`repeating the imports of ${file} changes nothing`, async () => {
+for (const { name, file } of releases) {
+  test.concurrent(`repeating the imports of ${name} changes nothing`, async () => {
     await using store = await restore(file);
     const { url } = await store.start('api');
 

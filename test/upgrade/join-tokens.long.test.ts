@@ -6,6 +6,7 @@ import { call, indexingState, instance, until } from '../support/planbase.ts';
 import { planNumber } from '../support/plans.ts';
 import { launchRole, startRole } from '../support/role.ts';
 import { openStack } from '../support/stack.ts';
+import { toReleaseName } from './releases.ts';
 import { isInClone, unpackService } from './unpack-service.ts';
 
 /** The plans of 1.2.0 have no tokens. Those of 1.3.0 do, but lack the amounts by which plans are sorted. */
@@ -13,12 +14,12 @@ const releases = [
   { commit: '6a2ec5f1', hasTokens: false },
   { commit: '7388d1cb', hasTokens: true },
   { commit: '7ae2c6ea', hasTokens: true, sortsByPath: true },
-];
+].map((release) => ({ ...release, name: toReleaseName(release.commit) }));
 const waitMs = 120_000;
 const query = { has_child: { type: 'planCostShare', query: { range: { copay: { gte: 1 } } } } };
 
 test.skipIf(!releases.every(({ commit }) => isInClone(commit))).each(releases)(
-  'this API and that of $commit find all plans through an upgrade and a rollback',
+  'the current API and the API of $name find all plans through an upgrade and a rollback',
   async ({ commit, hasTokens, sortsByPath }) => {
     const released = makeFolder();
     await unpackService(commit, released);

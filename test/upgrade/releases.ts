@@ -1,8 +1,13 @@
 import recorded from './releases.json' with { type: 'json' };
 
-/** Adds the names of a release's recordings: the `file` with its store, and its published `site`. */
+/** Returns a release's version, for test titles. Releases before 1.0.0 and unreleased commits go by their commit. */
+export const toReleaseName = (commit: string): string =>
+  recorded.find((release) => release.commit === commit)?.version ?? commit;
+
+/** Adds a release's `name`, and the names of its recordings: the `file` with its store, and its published `site`. */
 export const toRelease = ({ commit, format, folderFormat }: (typeof recorded)[number]) => ({
   commit,
+  name: toReleaseName(commit),
   format,
   file: `${format}-${commit}.jsonl.gz`,
   site: `${folderFormat}-${commit}`,
@@ -10,7 +15,7 @@ export const toRelease = ({ commit, format, folderFormat }: (typeof recorded)[nu
 
 export type Release = ReturnType<typeof toRelease>;
 
-/** Oldest first. `record/main.ts` adds to them. */
+/** All recorded releases, oldest first. `record/main.ts` adds each new one. */
 export const releases = recorded.map(toRelease);
 
 /** Returns a release and all later ones. */

@@ -5,7 +5,7 @@
  *
  * A recording never changes. So a step whose files exist is skipped, and the same command resumes after a failure.
  */
-import { existsSync } from 'node:fs';
+import { appendFileSync, existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { runCommand } from '../../../local/run-command.ts';
 import { toRecordedPath } from '../../published/recorded.ts';
@@ -34,7 +34,8 @@ const commit = hash.slice(0, 8);
 const { storeFormat } = await import(join(folder, 'src/format.ts'));
 // The release's own `exports` know where it has this module.
 const { folderFormat } = await import(Bun.resolveSync('planbase/src/insurance/published/format.ts', folder));
-const entry = { commit, format: storeFormat, folderFormat };
+const { version } = await Bun.file(join(folder, 'package.json')).json();
+const entry = { commit, version, format: storeFormat, folderFormat };
 const release = toRelease(entry);
 const root = join(import.meta.dir, '../../..');
 
@@ -67,4 +68,11 @@ await Bun.write(
   join(root, 'test/upgrade/releases.json'),
   `${JSON.stringify([...recorded, entry], null, 2)}\n`,
 );
-console.log(`${commit} is recorded. Run ./dev test contract upgrade published released-clients, and commit.`);
+// The README ends with the table of releases.
+appendFileSync(
+  join(root, 'contracts/released/README.md'),
+  `| ${version} | ${commit} | ${storeFormat} | ${folderFormat} |\n`,
+);
+console.log(
+  `${version} is recorded. Run ./dev test contract upgrade published released-clients, and commit.`,
+);
